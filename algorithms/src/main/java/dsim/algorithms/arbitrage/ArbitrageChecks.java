@@ -69,21 +69,6 @@ final class ArbitrageChecks {
                 .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
     }
 
-    /** Like {@link #cyclesPay}, for prices that need not contain a cycle. */
-    static Condition noFalseCycles() {
-        AtomicLong received = new AtomicLong();
-        Condition paying = cyclesPay();
-        return Condition.until(
-                        event -> {
-                            received.addAndGet(event.subject() instanceof QuotesReceived ? 1 : 0);
-                            paying.on(event);
-                            return paying.holds() ? Optional.empty() : Optional.of(paying.explanation());
-                        },
-                        () -> received.get() == 0 ? "no detector has received quotes" : paying.explanation())
-                .judging("publication", received::get)
-                .advising("Make sure that the quotes of the feed reach a detector");
-    }
-
     static final class OpportunityOpen implements Condition {
         private final Map<Address, Integer> open = new LinkedHashMap<>();
 

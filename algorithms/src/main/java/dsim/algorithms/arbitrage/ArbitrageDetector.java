@@ -11,6 +11,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedAhead;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
+import dsim.algorithms.arbitrage.ArbitrageObservation.LongCyclesGivenUp;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.Reason;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
@@ -164,6 +165,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
 
     private void update(long now) {
         boolean wasReached = board.isLimitReached();
+        boolean hadGivenUp = board.hasGivenUp();
         boolean hadWork = board.firstWork().isPresent();
         ImmutableList<Update> updates = board.update(now);
         if (!hadWork) {
@@ -174,6 +176,9 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         }
         if (board.isLimitReached() && !wasReached) {
             context.emit(new LimitReached(QuoteBoard.CYCLES_MAX));
+        }
+        if (board.hasGivenUp() && !hadGivenUp) {
+            context.emit(new LongCyclesGivenUp());
         }
         board.nextExpiry()
                 .ifPresentOrElse(

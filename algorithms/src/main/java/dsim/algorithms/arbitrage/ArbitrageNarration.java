@@ -52,7 +52,7 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             .on(
                     LimitReached.class,
                     (node, limit) -> node + " tracks " + limit.followed()
-                            + " cycles, the maximum; others are reported when one of these ends")
+                            + " cycles, the maximum; from now on, it looks only for larger gains")
             .on(
                     BellmanFordWork.class,
                     (node, work) ->

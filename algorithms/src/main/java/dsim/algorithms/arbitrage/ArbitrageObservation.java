@@ -44,7 +44,7 @@ public sealed interface ArbitrageObservation extends Observation {
     record CycleEnded(Cycle cycle, Duration lasted, boolean isStale) implements ArbitrageObservation {}
 
     /**
-     * More cycles are profitable than can be tracked. Others are reported when a tracked one ends.
+     * More cycles are profitable than can be tracked. Until a tracked cycle ends, only larger gains are reported.
      *
      * @param followed the number of tracked cycles
      */
@@ -66,4 +66,7 @@ public sealed interface ArbitrageObservation extends Observation {
 
     /** The timestamps of a datagram lie this far in the future, by the detector's clock. */
     record FeedAhead(long millis) implements ArbitrageObservation {}
+
+    /** So many cycles gain less than the tolerance that the search may from now on miss a long cycle just above it. */
+    record LongCyclesGivenUp() implements ArbitrageObservation {}
 }

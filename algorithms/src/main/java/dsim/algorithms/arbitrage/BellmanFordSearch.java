@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -36,10 +36,10 @@ final class BellmanFordSearch {
     /**
      * Runs the search.
      *
-     * @param isExcluded whether the exchange with a {@linkplain Rates#step number} is left out
+     * @param cost the weight of the exchange with a {@linkplain Rates#step number}; {@link Rates#IMPOSSIBLE} leaves the exchange out
      * @param tolerance if a cycle weighs less than minus this value, the search finds a cycle, though perhaps another one
      */
-    BellmanFordSearch(Rates rates, IntPredicate isExcluded, double tolerance) {
+    BellmanFordSearch(Rates rates, IntToDoubleFunction cost, double tolerance) {
         this.rates = rates;
         this.currencies = IntStream.range(0, rates.size())
                 .mapToObj(rates::currency)
@@ -48,9 +48,9 @@ final class BellmanFordSearch {
         ImmutableList.Builder<Edge> quoted = ImmutableList.builder();
         for (int from = 0; from < currencies.size(); from++) {
             for (int to = 0; to < currencies.size(); to++) {
-                int step = step(from, to);
-                if (rates.cost(step) < Rates.IMPOSSIBLE && !isExcluded.test(step)) {
-                    quoted.add(new Edge(from, to, rates.cost(step)));
+                double weight = cost.applyAsDouble(step(from, to));
+                if (weight < Rates.IMPOSSIBLE) {
+                    quoted.add(new Edge(from, to, weight));
                 }
             }
         }

@@ -89,7 +89,7 @@ public record BellmanFordWork(
                                 + " less than the distance of " + step.to() + " (" + text(to) + ").",
                         "So the graph has a negative cycle. The predecessors of this edge lead to " + cycle.route()
                                 + ", whose weights add up to "
-                                + Numbers.significant(-StrictMath.log1p(cycle.profit()), 4) + "."));
+                                + Numbers.significant(-cycle.logFactor(), 4) + "."));
     }
 
     private double distance(Round round, Currency currency) {

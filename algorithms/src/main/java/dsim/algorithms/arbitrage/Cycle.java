@@ -66,6 +66,11 @@ public record Cycle(ImmutableList<Step> steps) {
         return got.subtract(paid).divide(paid, MathContext.DECIMAL64).doubleValue();
     }
 
+    /** The natural logarithm of the factor. */
+    double logFactor() {
+        return StrictMath.log1p(profit());
+    }
+
     private BigDecimal product(boolean ofInverse) {
         BigDecimal product = BigDecimal.ONE;
         for (Step step : steps) {

@@ -48,15 +48,18 @@ final class CycleReport implements ReportObserver {
     private final Multiset<Address> tooOld = HashMultiset.create();
     private final Map<String, Route> routes = new LinkedHashMap<>();
     private final ClockWarning clock = new ClockWarning();
+    private final Caveats caveats;
     private Optional<BellmanFordWork> work = Optional.empty();
 
     CycleReport(Deployment<ArbitrageConfig> run) {
         this.run = run;
+        this.caveats = new Caveats(run);
     }
 
     @Override
     public void on(TraceEvent event) {
         clock.on(event);
+        caveats.on(event);
         if (event.subject() instanceof CycleFound report) {
             found.add(event.node());
             routes.merge(report.cycle().route(), new Route(event.timeNanos(), 1, report.cycle()), Route::and);
@@ -93,6 +96,7 @@ final class CycleReport implements ReportObserver {
             Table trades = trades(cycle);
             sections.add(trades, Answer.of(gain(cycle)).showing(trades));
         }
+        sections.addAll(caveats.sections(Lists.transform(ranked, Route::peak)));
         work.ifPresent(first -> sections.addAll(first.sections()));
         if (ranked.size() > 1) {
             sections.add(gains);
@@ -161,6 +165,7 @@ final class CycleReport implements ReportObserver {
 
     private String counts(Address detector) {
         return (work.isPresent() ? "Bellman–Ford finds " : "The search finds ")
+                + (caveats.isCycleLimitReached() ? "at least " : "")
                 + (found.isEmpty() ? "no profitable cycle" : Numbers.counted(routes.size(), "profitable cycle"))
                 + (found.size() > routes.size() ? " (" + Numbers.grouped(found.size()) + " times in all)" : "") + " in "
                 + Numbers.counted(used.count(detector), "quote")

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * the length of a profitable cycle through it. These walks may pass a currency twice; a depth-first search bounded by their
  * costs finds the cycle itself.
  *
+ * <p>If many cycles gain less than the user's tolerance, finding a long cycle above it is as hard as finding a longest path. So the effort
+ * for long cycles is limited. Once it has run out, the search considers only short cycles.
+ *
  * <p>To find the wrong rate, the detector compares each step of the cycle with the indirect exchanges between the same two currencies. For
  * EUR → USD, one indirect exchange is EUR → GBP → USD. The detector blames the step whose rate is farthest above the median of its indirect
  * rates.
@@ -29,6 +32,12 @@ final class NegativeCycleSearch {
      */
     private static final int TRIES = 100_000;
 
+    /** Cycles with at most this many steps are always found. */
+    static final int SHORT = 3;
+
+    /** The number of costs that one search for long cycles may look up. It suffices for a single cycle through all currencies. */
+    private static final long EFFORT_MAX = 20_000_000;
+
     /** If the costs of two cycles differ by more, the cheaper one has the larger factor. */
     private static final double ROUNDING = 1e-9;
 
@@ -40,6 +49,9 @@ final class NegativeCycleSearch {
     private @Nullable Cycle best;
     private double bestCost;
     private boolean isFound;
+    private int stepsMax;
+    private long effort;
+    private boolean hasGivenUp;
     private int triesLeft;
     private int source;
     private double least;
@@ -57,11 +69,25 @@ final class NegativeCycleSearch {
     /** The best cycle without excluded steps. */
     Optional<Cycle> best() {
         best = null;
+        searchUpTo(SHORT);
+        if (best == null && !hasGivenUp) {
+            searchUpTo(rates.size());
+        }
+        return Optional.ofNullable(best);
+    }
+
+    /** Whether the search no longer considers cycles of more than {@link #SHORT} steps. */
+    boolean hasGivenUp() {
+        return hasGivenUp;
+    }
+
+    private void searchUpTo(int steps) {
+        stepsMax = Math.min(steps, rates.size());
+        effort = 0;
         BitSet unsettled = potentials.unsettled();
         for (int step = unsettled.nextSetBit(0); step >= 0; step = unsettled.nextSetBit(step + 1)) {
             searchThrough(step);
         }
-        return Optional.ofNullable(best);
     }
 
     /** Searches for a cycle through a step that is better than the best so far. */
@@ -75,6 +101,10 @@ final class NegativeCycleSearch {
         }
         costsToSource.add(direct);
         for (int steps = 2; steps <= longest(); steps++) {
+            if (steps > SHORT && effort > EFFORT_MAX && rules.tolerance().isPresent()) {
+                hasGivenUp = true;
+                return;
+            }
             if (steps > 2) {
                 int known = steps - 2;
                 while (costsToSource.size() < known) {
@@ -96,10 +126,12 @@ final class NegativeCycleSearch {
 
     private int longest() {
         Cycle found = best;
-        return found == null ? rates.size() : found.steps().size();
+        return found == null ? stepsMax : found.steps().size();
     }
 
-    private double cost(int step) {
+    /** The cost of a step; {@link Rates#IMPOSSIBLE} while the step is excluded. */
+    double cost(int step) {
+        effort++;
         return potentials.isHeld(step) ? Rates.IMPOSSIBLE : rates.cost(step);
     }
 
@@ -192,7 +224,7 @@ final class NegativeCycleSearch {
      * the profit of the cycle. If several are close to the maximum, the one between the currencies with the fewest quotes.
      */
     int suspect(Cycle cycle) {
-        double profit = StrictMath.log1p(cycle.profit());
+        double profit = cycle.logFactor();
         List<Integer> steps = new ArrayList<>();
         List<Double> excesses = new ArrayList<>();
         double most = Double.NEGATIVE_INFINITY;

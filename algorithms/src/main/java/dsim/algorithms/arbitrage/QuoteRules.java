@@ -12,7 +12,7 @@ public record QuoteRules(
 
         @Param(
                 value =
-                        "smallest profit to report, as the logarithm of its factor; 'rounding' ignores profits from rounded prices",
+                        "smallest profit to report, as the logarithm of its factor; 'rounding' ignores only what comes from sending prices in 32 or 64 bits",
                 min = "0",
                 absent = "rounding")
         Optional<Double> tolerance,
@@ -24,7 +24,7 @@ public record QuoteRules(
     private static final double DOUBLE_ROUNDING = 1e-12;
 
     /** The largest relative error of rounding to 32 bits. */
-    private static final double FLOAT_ROUNDING = 0x1p-24;
+    static final double FLOAT_ROUNDING = 0x1p-24;
 
     /** The last 16 bits of a 32-bit price. They are zero in round numbers such as 1.25. */
     private static final int LOW_BITS = 0xffff;
@@ -77,7 +77,7 @@ public record QuoteRules(
         for (Step step : cycle.steps()) {
             least += toleranceOfPrice(step.quote().price());
         }
-        return StrictMath.log1p(cycle.profit()) > least;
+        return cycle.logFactor() > least;
     }
 
     long maxAgeMicros() {

@@ -6,7 +6,7 @@ expected: >
   less than 0, so an edge can still be relaxed after the last round. To use your own prices, set the parameter script to the name of a file.
 
 seed: 1
-stop: {at: 10s}
+stop: {at-least: 10s, max-events: 100000000}   # enough for the daily prices of several decades
 
 network: {latency: 5ms..20ms}
 
@@ -14,6 +14,8 @@ nodes:
   feed:
     run: pricefeed
     params:
+      repeat: true   # each detector gets all prices, once
+      repeat-after: never
       script: |
         0,EUR,USD,1.10
         0,GBP,USD,1.25

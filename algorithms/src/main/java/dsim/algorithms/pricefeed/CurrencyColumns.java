@@ -108,7 +108,9 @@ final class CurrencyColumns {
             long micros = cells.micros(row, time);
             for (int column : prices) {
                 if (Cells.isMissing(row.cell(column))) {
-                    missing++;
+                    missing += bases.map(row::cell).equals(Optional.of(table.name(column)))
+                            ? 0
+                            : 1; // the diagonal may be empty
                 } else {
                     add(row, column, micros);
                 }
@@ -118,18 +120,18 @@ final class CurrencyColumns {
         List<Integer> used = new ArrayList<>(prices);
         used.add(time);
         bases.ifPresent(used::add);
+        String remarks = (missing == 0 ? "" : "; " + Numbers.counted(missing, "cell") + " without a price")
+                + cells.review(time, used, false);
         return cells.table(
-                false,
-                Numbers.counted(quotes, "quote") + " in " + Numbers.counted(prices.size(), "column") + meaning()
-                        + "; " + table.summary(List.of(), rows)
-                        + (missing == 0 ? "" : "; " + Numbers.counted(missing, "cell") + " without a price")
-                        + cells.review(time, used, false));
+                remarks.isEmpty() && table.isWhole(rows) && (bases.isPresent() || hasPairs()),
+                Numbers.counted(quotes, "quote") + " in " + Numbers.counted(prices.size(), "column") + meaning() + "; "
+                        + table.summary(List.of(), rows) + remarks);
     }
 
     private void add(TableRow row, int column, long micros) {
         String name = name(table, column);
         Matcher units = UNITS.matcher(name);
-        Currency base = bases.map(at -> cells.currency(row, at)).orElse(home);
+        Currency base = bases.map(at -> QuoteCells.currency(table, row, at)).orElse(home);
         if (QuoteCells.isPair(name)) {
             cells.add(
                     row, column, micros, QuoteCells.first(name), QuoteCells.second(name), cells.price(row, column, 1));
@@ -144,8 +146,12 @@ final class CurrencyColumns {
         quotes++;
     }
 
+    private boolean hasPairs() {
+        return prices.stream().anyMatch(column -> QuoteCells.isPair(name(table, column)));
+    }
+
     private String meaning() {
-        if (prices.stream().anyMatch(column -> QuoteCells.isPair(name(table, column)))) {
+        if (hasPairs()) {
             return " of pairs";
         } else if (bases.isPresent()) {
             return ", each the price of the row's currency in that of the column";

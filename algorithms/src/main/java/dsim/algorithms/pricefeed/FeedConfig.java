@@ -3,6 +3,7 @@ package dsim.algorithms.pricefeed;
 import static dsim.algorithm.Param.Unit.RATIO;
 
 import dsim.algorithm.Param;
+import dsim.algorithm.advice.Scripted;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -45,7 +46,14 @@ public record FeedConfig(
         boolean anyHost,
 
         @Param(value = "plays the script anew for each subscriber, instead of only once", byDefault = "false")
-        boolean repeat) {
+        boolean repeat,
+
+        @Param(
+                value = "with 'repeat', a subscriber that asks again after this pause counts as a new subscriber",
+                byDefault = "5s",
+                absent = "never")
+        Optional<Duration> repeatAfter)
+        implements Scripted {
 
     /** The number of steps of a planted cycle. */
     public enum Cycle {
@@ -77,6 +85,11 @@ public record FeedConfig(
 
     public FeedConfig {
         script.ifPresent(each -> each.rows().forEach(row -> checkPrice(layout, row.quote())));
+    }
+
+    @Override
+    public Duration scriptLength() {
+        return script.map(QuoteScript::length).orElse(Duration.ZERO);
     }
 
     private static void checkPrice(Layout layout, Quote quote) {

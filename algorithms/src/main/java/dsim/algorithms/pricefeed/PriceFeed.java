@@ -22,6 +22,7 @@ public final class PriceFeed implements AlgorithmProvider {
                 .transport(config -> FeedWire.ofFeed(config.layout()))
                 .revision(
                         2, "the columns units, bid and ask of a table of rates are used, and its day numbers are dates")
+                .revision(3, "both directions of a pair with a spread travel in the same datagram")
                 .server()
                 .report("script", UnfinishedScript::new)
                 .narrator(FeedNarration.SENTENCES)

@@ -2,7 +2,6 @@ package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Actor;
@@ -40,12 +39,6 @@ import java.util.Set;
 public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer.Timer> {
 
     static final int SUBSCRIBERS = 1000;
-
-    /**
-     * A running detector repeats its request after 3 s without quotes, and must not get the same quotes twice. A request after this longer
-     * pause counts as a restart at the same port.
-     */
-    private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
 
     public enum Timer {
         PUBLICATION
@@ -115,7 +108,12 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
         }
         Duration before = lastContact.put(subscriber, context.uptime());
         return !playbacks.containsKey(subscriber)
-                && (before == null || context.uptime().minus(before).compareTo(RESTART_PAUSE) > 0);
+                && (before == null || isRestart(context.uptime().minus(before)));
+    }
+
+    /** A running detector repeats its request after a short silence, and must not get the same quotes twice. */
+    private boolean isRestart(Duration pause) {
+        return config.repeatAfter().filter(least -> pause.compareTo(least) > 0).isPresent();
     }
 
     /** All loopback addresses are the same host. */
@@ -174,7 +172,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
     }
 
     private void send(List<Quote> quotes, Set<Address> subscribers, boolean isLate) {
-        for (List<Quote> datagram : Lists.partition(quotes, Quotes.MOST)) {
+        for (List<Quote> datagram : Datagrams.of(quotes)) {
             Quotes message = Quotes.of(ImmutableList.copyOf(datagram));
             subscribers.forEach(subscriber -> context.send(subscriber, message));
         }

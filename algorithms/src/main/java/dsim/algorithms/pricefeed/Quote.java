@@ -33,6 +33,14 @@ public record Quote(long micros, Currency base, Currency in, double price) {
         return number > 0 && number < Double.POSITIVE_INFINITY;
     }
 
+    /** Whether the other quote prices the way back at the same time, and going there and back loses more than 32 bits can explain. */
+    public boolean formsSpreadWith(Quote other) {
+        return micros == other.micros
+                && base.equals(other.in)
+                && in.equals(other.base)
+                && price * other.price < 1 - 0x1p-23;
+    }
+
     /** The currency pair, such as {@code EUR/USD}. */
     public String market() {
         return base + "/" + in;

@@ -34,6 +34,7 @@ final class QuoteCells {
     static final Currency HOME = Currency.of("XXX");
 
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
+    private static final Pattern NAME = Pattern.compile("[0-9]*[A-Za-z]");
     private static final Pattern PAIR = Pattern.compile("[A-Z]{3}[-/_.:]?[A-Z]{3}(=X)?");
     private static final ImmutableMap<String, BigDecimal> MICROS = ImmutableMap.of(
             "ns", new BigDecimal("0.001"),
@@ -154,13 +155,26 @@ final class QuoteCells {
         return Currency.of(pair.substring(end - Currency.LETTERS, end));
     }
 
-    Currency currency(TableRow row, int column) {
+    /** Whether a cell may be the name of a currency or a pair, of any length. */
+    static boolean isName(String cell) {
+        return NAME.matcher(cell).lookingAt();
+    }
+
+    /** The end of an error about a cell that is no currency or pair. */
+    static String causeIfName(String cell) {
+        return isName(cell) ? ". The feed's format has three letters for each currency, so rename it" : "";
+    }
+
+    static Currency currency(DelimitedTable table, TableRow row, int column) {
         String code = row.cell(column);
         try {
             return Currency.of(code);
         } catch (IllegalArgumentException e) {
             String upper = code.toUpperCase(Locale.ROOT);
-            throw table.mistake(row, column, e.getMessage() + (isCode(upper) ? ". Did you mean " + upper + "?" : ""));
+            throw table.mistake(
+                    row,
+                    column,
+                    e.getMessage() + (isCode(upper) ? ". Did you mean " + upper + "?" : causeIfName(code)));
         }
     }
 
@@ -239,17 +253,18 @@ final class QuoteCells {
     }
 
     /**
-     * Adds a quote.
+     * Adds a quote, unless it only says that a currency costs 1 in itself.
      *
      * @param column the place of its second currency
      */
     void add(TableRow row, int column, long micros, Currency base, Currency in, double price) {
         if (quotes.size() == QuoteScript.MOST) {
             throw new TableException(row.line(), "a script has at most " + QuoteScript.MOST + " quotes");
-        } else if (base.equals(in)) {
+        } else if (!base.equals(in)) {
+            quotes.add(new Quote(micros, base, in, price));
+        } else if (price != 1) {
             throw table.mistake(row, column, "a quote needs two different currencies, not " + base + " and " + in);
         }
-        quotes.add(new Quote(micros, base, in, price));
     }
 
     /** The quotes in the order of the file. Quotes with dates are sorted, since banks list the newest first or one market after another. */

@@ -28,6 +28,11 @@ final class QuoteRows {
                     && (row.has(Cells::isNumber) || row.count(QuoteCells::isCode) > 1),
             String.join("|", TIME, BASE, QUOTE, PRICE, PriceColumns.BID, PriceColumns.ASK));
 
+    /** Finds the cells of a table without any code of three letters, so that the error can point at a name such as {@code Dollar}. */
+    private static final TableKind WITH_LONG_NAMES = new TableKind(
+            row -> row.has(QuoteCells::isName) && row.has(Cells::isNumber),
+            KIND.names().pattern());
+
     /**
      * The columns of a quote. Base and quote are the same column if it has pairs.
      *
@@ -74,11 +79,12 @@ final class QuoteRows {
         boolean hasBothSides = first.price().prices().size() > 1;
         String remarks = (isFile ? cells.review(first.time(), first.used(), hasBothSides) : "")
                 + (hasBothSides && !table.hasHeader() ? "; the last two columns taken as bid and ask" : "")
-                + (hasBothSides ? "; a currency is sold at the bid and bought at the ask" : "")
                 + (first.quote() < 0 ? "; all against one unnamed currency, here XXX, so that they form no cycle" : "");
         return cells.table(
                 remarks.isEmpty() && table.isWhole(rows),
-                table.summary(named.map(Columns::used).orElse(List.of()), rows) + remarks);
+                table.summary(named.map(Columns::used).orElse(List.of()), rows)
+                        + remarks
+                        + (hasBothSides ? "; a currency is sold at the bid and bought at the ask" : ""));
     }
 
     /**
@@ -103,7 +109,11 @@ final class QuoteRows {
     }
 
     private static DelimitedTable tableIn(String text) {
-        return DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
+        TableOptions options = new TableOptions(true, Optional.empty());
+        DelimitedTable table = DelimitedTable.read(text, KIND, options);
+        return table.sample().stream().anyMatch(KIND.isData())
+                ? table
+                : DelimitedTable.read(text, WITH_LONG_NAMES, options);
     }
 
     /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */
@@ -112,11 +122,15 @@ final class QuoteRows {
         String pair = row.cell(at.base());
         boolean isPaired = at.base() == at.quote();
         if (isPaired && !QuoteCells.isPair(pair)) {
-            throw table.mistake(row, at.base(), "expected a pair such as EUR/USD, found " + Cells.shown(pair));
+            throw table.mistake(
+                    row,
+                    at.base(),
+                    "expected a pair such as EUR/USD, found " + Cells.shown(pair) + QuoteCells.causeIfName(pair));
         }
-        Currency base = isPaired ? QuoteCells.first(pair) : cells.currency(row, at.base());
-        Currency in =
-                isPaired ? QuoteCells.second(pair) : at.quote() < 0 ? QuoteCells.HOME : cells.currency(row, at.quote());
+        Currency base = isPaired ? QuoteCells.first(pair) : QuoteCells.currency(table, row, at.base());
+        Currency in = isPaired
+                ? QuoteCells.second(pair)
+                : at.quote() < 0 ? QuoteCells.HOME : QuoteCells.currency(table, row, at.quote());
         long units = at.price().units(table, row);
         List<Integer> prices = at.price().prices();
         cells.add(row, at.quote(), micros, base, in, cells.price(row, prices.get(0), units));
@@ -244,7 +258,15 @@ final class QuoteRows {
 
     /** Words may follow the price; a further number could be the price, or its decimals. */
     private static Columns positions(DelimitedTable table, TableRow row) {
-        int base = QuoteCells.isCode(row.cell(0)) || row.cells().size() == 3 ? 0 : 1;
+        boolean beginsWithName = Cells.amount(row.cell(0)).isEmpty()
+                && QuoteCells.isName(row.cell(0))
+                && (row.width() < 3 || Cells.isNumber(row.cell(2)));
+        int base =
+                QuoteCells.isCode(row.cell(0)) || beginsWithName || row.cells().size() == 3 ? 0 : 1;
+        if (QuoteCells.isName(row.cell(base))) {
+            QuoteCells.currency(
+                    table, row, base); // a long name also hides the table's shape, so it is the first mistake to report
+        }
         if (row.cells().size() < 3 || row.cells().stream().skip(base + 3L).anyMatch(Cells::isNumber)) {
             throw table.mistake(
                     row,

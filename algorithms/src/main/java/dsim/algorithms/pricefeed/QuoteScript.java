@@ -2,6 +2,8 @@ package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
 import dsim.reports.table.CleanTable;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +29,11 @@ public record QuoteScript(ImmutableList<Row> rows) {
         if (rows.isEmpty()) {
             throw new IllegalArgumentException("the file contains no quotes; a row is " + QuoteTable.COLUMNS);
         }
+    }
+
+    /** The time from the arrival of the first row to the arrival of the last row. */
+    Duration length() {
+        return Duration.of(rows.reverse().get(0).arrivesMicros() - rows.get(0).arrivesMicros(), ChronoUnit.MICROS);
     }
 
     /**

@@ -39,14 +39,8 @@ final class UnfinishedScript implements ReportObserver {
         return run.groups().stream()
                 .filter(group -> group.nodes().stream().anyMatch(Sets.difference(begun, finished)::contains))
                 .flatMap(group -> group.config().script().stream())
-                .map(script -> Answer.of(
-                        "The run is too short for the feed's whole script, which takes " + length(script) + "."))
+                .map(script -> Answer.of("The run is too short for the feed's whole script, which takes "
+                        + Numbers.seconds(script.length().toNanos() / 1e9) + "."))
                 .collect(ImmutableList.toImmutableList());
-    }
-
-    private static String length(QuoteScript script) {
-        return Numbers.seconds((script.rows().reverse().get(0).arrivesMicros()
-                        - script.rows().get(0).arrivesMicros())
-                / 1e6);
     }
 }

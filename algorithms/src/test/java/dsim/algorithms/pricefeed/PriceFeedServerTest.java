@@ -35,7 +35,8 @@ class PriceFeedServerTest {
     private final RecordingContext<FeedMessage, Timer> context = new RecordingContext<>(FEED);
 
     private static FeedConfig config(Layout layout, FeedConfig.Cycle cycle, Optional<QuoteScript> script) {
-        return new FeedConfig(layout, SECOND, Duration.ofSeconds(19), 1, cycle, 0, 0.5, script, false, false);
+        return new FeedConfig(
+                layout, SECOND, Duration.ofSeconds(19), 1, cycle, 0, 0.5, script, false, false, Optional.empty());
     }
 
     private PriceFeedServer feed() {
@@ -68,7 +69,17 @@ class PriceFeedServerTest {
     void publishesToOtherHostsOnlyIfConfigured(String from, String to, boolean anyHost, boolean isPublished) {
         PriceFeedServer feed = new PriceFeedServer(
                 new FeedConfig(
-                        Layout.OLD, SECOND, SECOND, 0, FeedConfig.Cycle.EITHER, 0, 0, Optional.empty(), anyHost, false),
+                        Layout.OLD,
+                        SECOND,
+                        SECOND,
+                        0,
+                        FeedConfig.Cycle.EITHER,
+                        0,
+                        0,
+                        Optional.empty(),
+                        anyHost,
+                        false,
+                        Optional.empty()),
                 context);
 
         feed.onMessage(Address.of(from, 1234), new Subscribe(Address.of(to, 4711)));
@@ -189,7 +200,8 @@ class PriceFeedServerTest {
                         0,
                         script,
                         false,
-                        true),
+                        true,
+                        Optional.of(Duration.ofSeconds(5))),
                 context);
 
         feed.onMessage(ASKER, new Subscribe(THERE));

@@ -113,7 +113,7 @@ class QuoteScriptTest {
                         + " 'eur'. Did you mean EUR?",
                 "0,EUR,EURO,1 | line 2, column 7: expected a currency of three capital letters such as USD, found"
                         + " 'EURO'",
-                "0,EUR,EUR,1 | line 2, column 7: a quote needs two different currencies",
+                "0,EUR,EUR,2 | line 2, column 7: a quote needs two different currencies",
                 "0,EUR,USD,0 | line 2, column 11: expected a positive price such as 1.25, found '0'",
                 "0,EUR,USD,-1 | line 2, column 11: expected a positive price such as 1.25, found '-1'",
                 "0,EUR,USD,NaN | line 2, column 11: expected a positive price such as 1.25, found 'NaN'",

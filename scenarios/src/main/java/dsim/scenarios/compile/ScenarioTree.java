@@ -16,9 +16,6 @@ import java.util.Optional;
 /** Merges a scenario file with the files that it includes by {@code use:}, and applies the overrides. */
 final class ScenarioTree {
 
-    /** The keys of {@code stop} that exclude each other. */
-    private static final ImmutableList<String> ENDS = ImmutableList.of("at", "when", "done-between");
-
     /** The maximum depth of included files. */
     private static final int FILES = 16;
 
@@ -178,10 +175,10 @@ final class ScenarioTree {
     /** A run has one end, so an override of one of these keys replaces the others. */
     private static void keepOneEnd(String path, Tree.Mapping scenario) {
         if (scenario.value("stop").orElse(null) instanceof Tree.Mapping stop
-                && ENDS.stream()
+                && StopFormat.ENDS.stream()
                         .anyMatch(end ->
                                 path.equals("stop." + end) && stop.value(end).isPresent())) {
-            ENDS.stream().filter(end -> !path.equals("stop." + end)).forEach(stop::remove);
+            StopFormat.ENDS.stream().filter(end -> !path.equals("stop." + end)).forEach(stop::remove);
         }
     }
 

@@ -1,0 +1,113 @@
+package dsim.algorithms.arbitrage;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multiset;
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
+import dsim.algorithms.arbitrage.ArbitrageObservation.LongCyclesGivenUp;
+import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.pricefeed.FeedMessage.Quotes;
+import dsim.document.Answer;
+import dsim.document.Facts;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Value;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.List;
+
+/** The part of the answer that says which cycles a reader should doubt, and which limits the search has reached. */
+final class Caveats implements TraceSink {
+
+    private final FalseCycles refuted;
+    private final Multiset<Address> beyondLimit = HashMultiset.create();
+    private boolean isCycleLimitReached;
+    private boolean isEffortLimitReached;
+    private boolean hasFullDatagram;
+
+    Caveats(Deployment<ArbitrageConfig> run) {
+        refuted = new FalseCycles(run);
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        refuted.on(event);
+        if (event.subject() instanceof LimitReached) {
+            isCycleLimitReached = true;
+        } else if (event.subject() instanceof LongCyclesGivenUp) {
+            isEffortLimitReached = true;
+        } else if (event.subject() instanceof QuotesReceived quotes) {
+            beyondLimit.add(event.node(), quotes.tooMany());
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Quotes datagram) {
+            hasFullDatagram |= datagram.quotes().size() == Quotes.MOST;
+        }
+    }
+
+    boolean isCycleLimitReached() {
+        return isCycleLimitReached;
+    }
+
+    /** The sentences and their data, given the cycles that were found, with the largest gain first. */
+    ImmutableList<Section> sections(List<Cycle> ranked) {
+        boolean mayBeRounding = !ranked.isEmpty() && Rounding.explains(ranked.get(0));
+        int dropped = beyondLimit.elementSet().stream()
+                .mapToInt(beyondLimit::count)
+                .max()
+                .orElse(0);
+        return ImmutableList.of(
+                Answer.of(
+                        rounding(ranked, mayBeRounding),
+                        isCycleLimitReached
+                                ? "At its limit of " + QuoteBoard.CYCLES_MAX
+                                        + " cycles, the search went on only for larger gains."
+                                : "",
+                        isEffortLimitReached
+                                ? "The search has reached its limit of effort, so it may have missed a small gain that needs more than "
+                                        + NegativeCycleSearch.SHORT + " exchanges."
+                                : "",
+                        dropped > 0
+                                ? "The limit of " + Rates.MOST + " currencies was reached, so the search has left out "
+                                        + Numbers.counted(dropped, "quote") + "."
+                                : "",
+                        halfArrived(ranked)),
+                Facts.of(
+                        "search",
+                        "",
+                        new Facts.Fact("mayBeRounding", "", new Value.Check(mayBeRounding)),
+                        new Facts.Fact("isCycleLimitReached", "", new Value.Check(isCycleLimitReached)),
+                        new Facts.Fact("isEffortLimitReached", "", new Value.Check(isEffortLimitReached)),
+                        new Facts.Fact("quotesBeyondLimit", "", dropped)));
+    }
+
+    private static String rounding(List<Cycle> ranked, boolean explainsBest) {
+        long explained = ranked.stream().filter(Rounding::explains).count();
+        if (explained == 0) {
+            return "";
+        }
+        return (explainsBest ? "Gains of this size" : Numbers.grouped(explained) + " of the smaller gains")
+                + " can come from the rounding of the prices. The parameter tolerance sets the smallest gain to report (0.001 means 0.1\u00a0%).";
+    }
+
+    /** A detector searches after each datagram, and cannot know that the rest of a large table is still on its way. */
+    private String halfArrived(List<Cycle> ranked) {
+        if (refuted.first().isPresent()) {
+            return "The cycle " + refuted.first().get().route()
+                    + " was false, because it used an inverse price before the real"
+                    + " price had arrived. For this feed, set inverse to never.";
+        }
+        return hasFullDatagram && !ranked.isEmpty() && mixesTimes(ranked.get(0))
+                ? "This cycle mixes old and new prices, perhaps only because a table arrives in parts of " + Quotes.MOST
+                        + " quotes. 'live arbitrage --offline' searches whole tables."
+                : "";
+    }
+
+    private static boolean mixesTimes(Cycle cycle) {
+        return cycle.steps().stream()
+                        .map(step -> step.quote().micros())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+}

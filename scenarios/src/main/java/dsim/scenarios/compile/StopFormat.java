@@ -1,0 +1,100 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.Range;
+import dsim.algorithm.advice.Scripted;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Stop;
+import dsim.scenarios.schema.Parameter;
+import dsim.scenarios.schema.Parameters;
+import dsim.scenarios.schema.RecordType;
+import dsim.scenarios.schema.Scope;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.schema.Values;
+import dsim.scenarios.yaml.Tree;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The section {@code stop} of a scenario. */
+final class StopFormat {
+
+    /** The time that the request for a script and the script's last message may take together. */
+    private static final Duration ROUND_TRIP = Duration.ofMillis(100);
+
+    private static final Parameter<Optional<Duration>> AT = Parameter.of(
+            "at",
+            ValueTypes.maybe(ValueTypes.atLeast(ValueTypes.DURATION, "1ns")),
+            "virtual time at which the run stops");
+    private static final Parameter<Optional<String>> WHEN = Parameter.of(
+            "when",
+            ValueTypes.maybe(ValueTypes.oneOf(ImmutableMap.of("quiescent", "quiescent"))),
+            "quiescent: the run stops when no events are left");
+    private static final Parameter<Optional<Range<Duration>>> DONE_BETWEEN = Parameter.of(
+            "done-between",
+            ValueTypes.maybe(ValueTypes.range(ValueTypes.atLeast(ValueTypes.DURATION, "1ms"))),
+            "such as 1min..1h: the run stops after the first minute at whose end all 'eventually' and 'finally' conditions hold, or after 1h");
+    private static final Parameter<Optional<Duration>> AT_LEAST = Parameter.of(
+            "at-least",
+            ValueTypes.maybe(ValueTypes.atLeast(ValueTypes.DURATION, "1ns")),
+            "like 'at', but if the script of a price feed needs more time, the run is longer by the length of the script");
+    private static final Parameter<Long> MAX_EVENTS = Parameter.of(
+            "max-events",
+            ValueTypes.atLeast(ValueTypes.WHOLE_NUMBER, "1"),
+            "10000000",
+            "maximum number of scheduled events; a run that exceeds it fails");
+    static final Parameter<Written> STOP = Parameter.of(
+            "stop",
+            RecordType.checked(
+                    "a mapping such as {at: 30s}",
+                    Parameters.of(AT, WHEN, DONE_BETWEEN, AT_LEAST, MAX_EVENTS),
+                    StopFormat::read),
+            "when a run ends, such as {at: 30s} or {when: quiescent}");
+
+    /** The keys that exclude each other. */
+    static final ImmutableList<String> ENDS =
+            ImmutableList.of(AT.name(), WHEN.name(), DONE_BETWEEN.name(), AT_LEAST.name());
+
+    /** The section as it is written. Its end may still depend on the nodes. */
+    record Written(Stop stop, boolean awaitsScripts) {
+
+        /** The end of a run with these nodes. A script that would be cut off lengthens the run by its own length. */
+        Stop with(List<Group> groups) {
+            Duration script = groups.stream()
+                    .map(group ->
+                            group.program().config() instanceof Scripted config ? config.scriptLength() : Duration.ZERO)
+                    .reduce(Duration.ZERO, Comparators::max);
+            if (!awaitsScripts || script.isZero()) {
+                return stop;
+            }
+            Duration played = groups.stream()
+                    .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                    .reduce(Duration.ZERO, Comparators::max)
+                    .plus(script)
+                    .plus(ROUND_TRIP);
+            return new Stop(stop.at().map(at -> played.compareTo(at) <= 0 ? at : at.plus(script)), stop.maxEvents());
+        }
+    }
+
+    private StopFormat() {}
+
+    private static Optional<Written> read(Values values, Tree.Mapping mapping, Scope scope) {
+        Optional<Duration> at = values.get(AT);
+        long maxEvents = values.get(MAX_EVENTS);
+        // 'at' and 'when' take precedence, so that a file can give its own end to a scenario that it uses.
+        if (at.isPresent() != values.get(WHEN).isPresent()) {
+            return Optional.of(new Written(new Stop(at, maxEvents), false));
+        }
+        Optional<Range<Duration>> between = values.get(DONE_BETWEEN);
+        if (at.isEmpty() && between.isPresent()) {
+            return Optional.of(
+                    new Written(new Stop(between.map(Range::low), maxEvents, between.map(Range::high)), false));
+        }
+        return at.isEmpty() && values.get(AT_LEAST).isPresent()
+                ? Optional.of(new Written(new Stop(values.get(AT_LEAST), maxEvents), true))
+                : scope.refuse(mapping.place(), "'stop' needs either 'at' or 'when', such as 'at: 30s'");
+    }
+}

@@ -1,0 +1,117 @@
+package dsim.scenarios.catalogue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A table of prices has one answer: simulated, replayed, offline and live, and with either search. JGraphT is the oracle. */
+class PriceTablesIT {
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Arguments> small() {
+        return IntStream.range(0, 16)
+                .mapToObj(seed -> Arguments.of(List.of(3, 8, 20).get(seed % 3), seed));
+    }
+
+    static Stream<Arguments> large() {
+        return Stream.concat(
+                IntStream.range(16, 64)
+                        .mapToObj(seed -> Arguments.of(List.of(4, 6, 12, 29, 45).get(seed % 5), seed)),
+                IntStream.of(1, 14).mapToObj(seed -> Arguments.of(150, seed)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("small")
+    void aSmallTableHasOneAnswer(int currencies, int seed) throws IOException {
+        assertOneAnswer(currencies, seed);
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("large")
+    void aTableOfAnySizeHasOneAnswer(int currencies, int seed) throws IOException {
+        assertOneAnswer(currencies, seed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 6, bellman-ford", "20, 1, incremental", "20, 3, bellman-ford"})
+    void aLiveFeedGivesThatAnswerToo(int currencies, int seed, String search) throws IOException {
+        PriceTable table = new PriceTable(currencies, seed);
+        Files.writeString(directory.resolve("prices.csv"), table.csv());
+        long datagrams = (table.csv().lines().skip(1).count() + 49) / 50;
+
+        try (Running feed = start("serve pricefeed --port 0 --set script=prices.csv");
+                Running detector = start("live arbitrage 127.0.0.1:" + feed.port() + " --search " + search
+                        + " --max-age 5min --silence-after 5min --record live.rec --json")) {
+            detector.records(directory.resolve("live.rec"), "(?s)(?>.*?QuotesReceived){" + datagrams + "}");
+
+            assertAnswers(
+                    table, List.of(JsonMapper.shared().readTree(detector.stop().out()), json("replay live.rec")));
+        }
+    }
+
+    private void assertOneAnswer(int currencies, int seed) throws IOException {
+        PriceTable table = new PriceTable(currencies, seed);
+        Files.writeString(directory.resolve("prices.csv"), table.csv());
+
+        assertAnswers(
+                table,
+                Stream.of("bellman-ford", "incremental")
+                        .flatMap(search -> Stream.of(
+                                "run arbitrage-bellman-ford --set nodes.feed.params.script=prices.csv --seed " + seed
+                                        + " --set nodes.detector.params.search=" + search + " --out " + search,
+                                "replay " + search,
+                                "live arbitrage --offline prices.csv --search " + search))
+                        .map(this::json)
+                        .toList());
+    }
+
+    private static void assertAnswers(PriceTable table, List<JsonNode> reports) {
+        boolean isClear = table.hasClearOpportunity();
+        boolean mustFind = table.hasCycle(price -> 1e-6);
+        boolean mayFind = mustFind || table.hasCycle(price -> 1e-13);
+        for (JsonNode report : reports) {
+            String answer = report.get("title") + ": " + report.get("answer");
+            List<List<String>> shown = report.path("exchanges")
+                    .valueStream()
+                    .map(step ->
+                            List.of(step.get("from").asString(), step.get("to").asString()))
+                    .toList();
+
+            assertTrue(shown.isEmpty() ? !mustFind : mayFind, answer);
+            assertTrue(!isClear || shown.contains(table.planted()), answer);
+            assertEquals(
+                    isClear,
+                    !shown.isEmpty() && !report.at("/search/mayBeRounding").asBoolean(false),
+                    answer);
+        }
+    }
+
+    private Running start(String command) {
+        return Shell.in(directory).start(command.split(" "));
+    }
+
+    private JsonNode json(String command) {
+        Shell.Said said = Shell.in(directory).run((command + " --json").split(" "));
+        said.assertSays(0);
+        return JsonMapper.shared().readTree(said.out());
+    }
+}
