@@ -10,6 +10,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.LiveReport;
+import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -24,7 +25,9 @@ import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.trace.TraceSink;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -67,7 +70,7 @@ final class FailureFiles {
         private final Console console;
         private final Stages stages;
         private final String name;
-        private final SearchFile file;
+        private final ResultFile file;
         private ScenarioDraft draft;
         private Failure failure;
         private Optional<Failing> smallest = Optional.empty();
@@ -79,7 +82,8 @@ final class FailureFiles {
             this.console = console;
             this.stages = stages;
             this.name = name;
-            this.file = SearchFile.begin(console, name + ".yaml", draft.text());
+            this.file = ResultFile.at(console, Path.of(name + ".yaml"));
+            file.begin(draft.text().getBytes(StandardCharsets.UTF_8));
             this.draft = draft;
             this.failure = failure;
         }
@@ -182,7 +186,7 @@ final class FailureFiles {
         }
 
         private String write(String path, String content) {
-            SearchFile.write(console, path, content);
+            ResultFile.at(console, Path.of(path)).write(content);
             return path;
         }
 

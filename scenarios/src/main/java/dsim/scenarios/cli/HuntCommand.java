@@ -13,6 +13,7 @@ import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
+import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.Overrides;
@@ -38,6 +39,7 @@ import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunExecutor;
 import dsim.scenarios.trial.RunSummary;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -265,7 +267,8 @@ final class HuntCommand implements Callable<Integer> {
     private FailureFiles.Written writeOpen(ScenarioDraft draft, Scenario open) {
         String file = "hunt-" + open.name() + "-" + open.seed() + "-open.yaml";
         String question = "Why is this run open? Found by hunt in " + open.name() + ".";
-        SearchFile.write(console, file, Shrinker.listed(draft, open, question).text());
+        ResultFile.at(console, Path.of(file))
+                .write(Shrinker.listed(draft, open, question).text());
         return new FailureFiles.Written(
                 ImmutableList.of(), ImmutableList.of(console.call().with("run", file, "--narrate")));
     }

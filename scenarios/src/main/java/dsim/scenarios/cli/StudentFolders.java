@@ -154,6 +154,7 @@ final class StudentFolders {
             throw new UsageException(
                     "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");
         }
+        console.inputs().run(scenario);
         return Submission.of(student, folder, reading, ofStudent, list.cellsOf(student), loader.lack());
     }
 

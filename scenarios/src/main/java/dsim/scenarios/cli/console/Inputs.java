@@ -2,20 +2,27 @@ package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.process.ProgramVersion;
 import dsim.scenarios.yaml.ResourceLoader;
+import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 /** The inputs of a command: its arguments, and the files that it has read. No output may replace one of these files. */
 public final class Inputs {
 
     private ImmutableList<String> arguments = ImmutableList.of();
     private final Set<Path> read = ConcurrentHashMap.newKeySet();
+    private final Queue<Scenario> withPrograms = new ConcurrentLinkedQueue<>();
     private final Map<Path, ResourceLoader> loaders = new ConcurrentHashMap<>();
 
     /** Notes the arguments of the command. */
@@ -36,6 +43,26 @@ public final class Inputs {
     /** Notes a file that the command reads. */
     public void read(Path file) {
         read.add(file);
+    }
+
+    /** Notes a scenario whose programs the command may run. */
+    public void run(Scenario scenario) {
+        if (scenario.hasPrograms()) {
+            withPrograms.add(scenario);
+        }
+    }
+
+    /** Whether a file is the code or the data of a program. This searches the programs' folders, so ask only about files that matter. */
+    public boolean belongsToAProgram(Path file) {
+        return withPrograms.stream().flatMap(Inputs::filesOf).anyMatch(each -> isSame(each, "", file));
+    }
+
+    private static Stream<Path> filesOf(Scenario scenario) {
+        try {
+            return ProgramVersion.pathsOf(scenario).stream();
+        } catch (IOException | ProgramException e) {
+            return Stream.empty(); // the run reports a program that cannot be read
+        }
     }
 
     /**

@@ -74,6 +74,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
         int most = mebibytesMax << 20;
         byte[] bytes;
         Path path = console.directory().resolve(name);
+        console.inputs().read(path);
         try {
             if (Files.isRegularFile(path) && Files.size(path) > most) {
                 throw tooLarge();

@@ -36,9 +36,10 @@ record PageFiles(Console console, ResultFile page, PageProgram program, boolean 
         Map<ResultFile, byte[]> files = new LinkedHashMap<>();
         files.put(page, html.getBytes(StandardCharsets.UTF_8));
         data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), bytes));
-        page.refuseInput();
+
         Iterator<String> outcomes = ResultFile.storeAll(files).iterator();
         console.report(page + outcomes.next());
+        page.finish();
         Iterator<String> endings = data.keySet().iterator();
         for (ResultFile file : Iterables.skip(files.keySet(), 1)) {
             report(page.withEnding(endings.next()), file, outcomes.next());
@@ -53,7 +54,7 @@ record PageFiles(Console console, ResultFile page, PageProgram program, boolean 
                 number++) {
             file = page.withEnding("-" + number + ending);
         }
-        return file;
+        return file.own();
     }
 
     private void report(ResultFile usual, ResultFile file, String outcome) {

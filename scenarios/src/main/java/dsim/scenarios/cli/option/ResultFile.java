@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.yaml.FileBytes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,15 +23,21 @@ import java.util.function.Predicate;
 /**
  * An output file of a command. It is written atomically, and replacing an existing file is reported. Devices and pipes are written
  * to, and symbolic links are followed.
+ *
+ * <p>No output destroys a user's work. An input of the command, a stored run and a read-only file are never replaced. Any other file is
+ * {@linkplain KeptCopy copied} first, unless it is empty or {@linkplain FileKinds plainly an earlier output} of the same kind.
  */
 public final class ResultFile {
 
     private static final long READ_MAX = 1 << 28;
+    private static final String INPUT = "is also an input of this command";
 
     private final Console console;
     private final Path asked;
     private final Path file;
     private boolean hasChanged;
+    private boolean isOwn;
+    private Optional<KeptCopy> copy = Optional.empty();
 
     private ResultFile(Console console, Path asked) {
         this.console = console;
@@ -44,7 +52,7 @@ public final class ResultFile {
      */
     public static ResultFile at(Console console, Path asked) {
         ResultFile result = new ResultFile(console, asked);
-        result.refuseInput();
+        result.refuseProtected();
         if (isSpecial(result.file)) {
             return result;
         }
@@ -59,18 +67,48 @@ public final class ResultFile {
         return result;
     }
 
-    void refuseInput() {
-        if (console.inputs().contain(file, console.directory(), true)) {
-            throw new UsageException(
-                    "'" + asked + "' is also an input of this command, and is not replaced: choose another name");
+    private void refuseProtected() {
+        if (isSpecial(file) || !Files.isRegularFile(file)) {
+            return;
+        }
+        try {
+            if (console.inputs().contain(file, console.directory(), true)) {
+                throw refusal(INPUT);
+            } else if (isReadOnly()) {
+                throw refusal("is read-only");
+            } else if (FileKinds.isStoredRun(FileBytes.upTo(FileKinds.BEGINNING, file))) {
+                throw refusal("contains a stored run");
+            }
+        } catch (IOException e) {
+            throw unwritten(e);
         }
     }
 
-    /** Whether a file is there that is an input, or whose content does not meet a condition. */
-    boolean isTakenUnless(Predicate<byte[]> isOwn) {
+    /** Root may write to any file, so the permissions themselves count too. */
+    private boolean isReadOnly() {
+        try {
+            return !Files.isWritable(file)
+                    || !PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
+                            .contains("w");
+        } catch (IOException | UnsupportedOperationException e) {
+            return false; // the file is writable, on a system without such permissions
+        }
+    }
+
+    private UsageException refusal(String reason) {
+        return new UsageException("'" + asked + "' " + reason + ", and is not replaced: choose another name");
+    }
+
+    private UsageException unwritten(IOException cause) {
+        return new UsageException("'" + asked + "' could not be written: " + IoErrors.of(cause));
+    }
+
+    /** Whether a file is there that is an input or read-only, or whose content does not meet a condition. */
+    boolean isTakenUnless(Predicate<byte[]> mayGo) {
         return Files.exists(file)
                 && (console.inputs().contain(file, console.directory(), false)
-                        || content().filter(isOwn).isEmpty());
+                        || isReadOnly()
+                        || content().filter(mayGo).isEmpty());
     }
 
     /** The present content of the file, if it can be read and is not too large for a report. */
@@ -84,9 +122,10 @@ public final class ResultFile {
         }
     }
 
-    /** Whether a path names a device or pipe. */
+    /** Whether a path names a device, a pipe, or a stream of this process, which the shell may have redirected to a file. */
     private static boolean isSpecial(Path path) {
-        return Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
+        return path.toString().matches("/dev/(stdout|stderr|fd/[0-9]+)|/proc/self/fd/[0-9]+")
+                || Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
     }
 
     /** The file with another extension in the same directory. */
@@ -99,6 +138,12 @@ public final class ResultFile {
     @Override
     public String toString() {
         return asked.toString();
+    }
+
+    /** Notes that dsim is known to have written the present content, which therefore needs no copy. */
+    ResultFile own() {
+        isOwn = true;
+        return this;
     }
 
     /** The name without the directory. */
@@ -117,8 +162,20 @@ public final class ResultFile {
 
     /** Writes binary content in the same way as {@link #write(String)}. */
     public void write(byte[] bytes) {
-        refuseInput();
+        begin(bytes);
+        finish();
+    }
+
+    /** Writes the first version of a file. Call {@link #finish} after the last {@link #update}. */
+    public void begin(byte[] bytes) {
         console.report(asked + storeAll(ImmutableMap.of(this, bytes)).get(0));
+    }
+
+    /** Names the copy of the earlier file, unless the command has arrived at the same content again. */
+    public void finish() {
+        copy.filter(kept -> !kept.discardIfSameAs(file))
+                .ifPresent(kept -> console.report("the earlier " + asked + " is kept as "
+                        + asked.resolveSibling(kept.path().getFileName())));
     }
 
     /** Replaces what this command has written. It reports the file again only if it has called the file unchanged before. */
@@ -152,6 +209,7 @@ public final class ResultFile {
         private final byte[] bytes;
         private final boolean isThere = Files.exists(file);
         private Path target = file;
+        private boolean needsCopy;
 
         /** The temporary file with the new content; empty if the file is unchanged, or is a device or pipe. */
         private Optional<Path> half = Optional.empty();
@@ -161,9 +219,18 @@ public final class ResultFile {
         }
 
         void write() {
+            refuseProtected();
             try {
-                if (isSpecial(file) || isThere && Arrays.equals(Files.readAllBytes(file), bytes)) {
+                if (isSpecial(file) || isThere && Arrays.equals(FileBytes.upTo(bytes.length + 1, file), bytes)) {
                     return;
+                }
+                needsCopy = isThere
+                        && !isOwn
+                        && !hasChanged
+                        && Files.size(file) > 0
+                        && !FileKinds.isEarlierOutput(FileBytes.upTo(FileKinds.BEGINNING, file), bytes);
+                if (needsCopy && console.inputs().belongsToAProgram(file)) {
+                    throw refusal(INPUT);
                 }
                 target = isThere ? file.toRealPath() : file;
                 // not Files.createTempFile, which restricts access to the owner
@@ -178,11 +245,15 @@ public final class ResultFile {
         String publish() {
             try {
                 if (half.isPresent()) {
+                    if (needsCopy) {
+                        copy = Optional.of(KeptCopy.of(file));
+                    }
                     Files.move(half.get(), target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                     hasChanged = true;
                     return isThere ? " replaced" : " written";
                 } else if (isSpecial(file)) {
-                    Files.write(file, bytes, StandardOpenOption.WRITE);
+                    console.out().flush();
+                    Files.write(file, bytes, StandardOpenOption.APPEND);
                     return " written";
                 }
                 return " is unchanged";
@@ -193,10 +264,6 @@ public final class ResultFile {
 
         void discard() {
             half.map(Path::toFile).ifPresent(File::delete);
-        }
-
-        private UsageException unwritten(IOException e) {
-            return new UsageException("'" + asked + "' could not be written: " + IoErrors.of(e));
         }
     }
 }

@@ -87,6 +87,7 @@ public final class ScenarioSource {
         if (reading.scenario().isEmpty()) {
             throw new UsageException("");
         }
+        console.inputs().run(reading.orThrow());
         return reading;
     }
 

@@ -97,6 +97,7 @@ public record RecordedRun(
     /** The first half of {@link #read}, which tells who wrote the record. */
     static StoredRecord open(Console console, Path given) throws BrokenRecordException {
         Path file = file(console, given);
+        console.inputs().read(file);
         try {
             return StoredRecord.parse(content(file));
         } catch (OutOfMemoryError e) {
@@ -128,6 +129,7 @@ public record RecordedRun(
                     + (stored.origin().build().equals(build) ? "" : " (recorded by " + stored.origin() + ")") + ": "
                     + first.sentence());
         }
+        console.inputs().run(reading.orThrow());
         boolean isOfThisBuild = stored.origin().equals(Origin.of(build, reading.orThrow()));
         return new RecordedRun(
                 stored,

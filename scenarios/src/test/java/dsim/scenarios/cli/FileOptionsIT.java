@@ -1,0 +1,167 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Ticker;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** No option of any command destroys the file at which it points. The options come from the commands' own definitions. */
+@Tag("proof")
+class FileOptionsIT {
+
+    private static final String MINE = "a week of work\n";
+
+    /** Every other option that takes a path counts as an output. */
+    private static final Set<String> INPUTS = Set.of(
+            "--against",
+            "--seeds-from",
+            "--reference",
+            "--class",
+            "--seeds",
+            "--offline",
+            "--script",
+            "--dir",
+            "--live");
+
+    /** The arguments with which a command gets as far as its output. A live command that is missing here needs only a short time. */
+    private static final Map<String, String> ARGUMENTS =
+            Splitter.on('\n').omitEmptyStrings().withKeyValueSeparator(": ").split("""
+            run: small.yaml
+            replay: saved
+            hunt: small.yaml --seeds 1..2
+            explore: bully-bug-old-leader --bound 0
+            grade: lab.yaml kim --seeds 1..1
+            diff: saved saved
+            export: saved --format scenario
+            sweep: small.yaml --seeds 1..2
+            measure elections: --sizes 4
+            measure alpha: --sizes 10 --seeds 1..2
+            measure distribution: --sizes 2 --runs 1 --file-size 64KiB
+            measure powerlaw: degrees.txt --bootstrap 20
+            torrent-make: small.yaml --out other.torrent
+            live run: small.yaml
+            live gcd: PEER
+            live bully: PEER
+            live gossip-seed: --seeds seeds.txt
+            live gossip-peer: --seeds seeds.txt
+            live arbitrage: PEER
+            live bitcoin: PEER --height 1
+            live bitcoin --write-block: --offline shipped --network regtest --height 1
+            live uppercase: PEER hello
+            live cristian: PEER
+            live berkeley-node: PEER
+            live berkeley: PEER
+            live chord-put: PEER apple red
+            live chord-get: PEER apple
+            live chord-remove: PEER apple
+            live torrent-fetch: small.torrent --out fetched
+            live torrent-seed: small.torrent --dir .
+            """);
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Arguments> outputs() {
+        return outputsOf(Main.commandLine(Shell.in(Path.of("")).console(), Subcommands.ALL));
+    }
+
+    private static Stream<Arguments> outputsOf(CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName().replaceFirst("dsim ", "");
+        return Stream.concat(
+                command.getCommandSpec().options().stream()
+                        .filter(option -> option.paramLabel().matches("FILE|DIR|FOLDER")
+                                || option.auxiliaryTypes()[0] == Path.class)
+                        .map(OptionSpec::longestName)
+                        .filter(option -> !INPUTS.contains(option))
+                        .map(option -> Arguments.of(name, option)),
+                command.getSubcommands().values().stream().flatMap(FileOptionsIT::outputsOf));
+    }
+
+    @BeforeEach
+    void writeInputs() throws IOException {
+        PythonLab.assumePython();
+        Files.writeString(
+                directory.resolve("small.yaml"),
+                "{stop: {at: 1s}, nodes: {p: {run: bully, count: 2}}, expect: [{finally: leader-agreed}]}");
+        Files.writeString(
+                directory.resolve("lab.yaml"),
+                "{stop: {at: 1s}, nodes: {p: {python: node.py}}, expect: [{eventually: {prints: hi}}]}");
+        for (Path folder : Set.of(directory, Files.createDirectory(directory.resolve("kim")))) {
+            Files.writeString(folder.resolve("node.py"), "print('hi')");
+        }
+        Files.writeString(directory.resolve("degrees.txt"), "1\n1\n1\n1\n2\n2\n3\n5\n9\n".repeat(10));
+        dsim("run small.yaml --out saved").assertSays(0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("outputs")
+    void theUsersBytesSurvive(String command, String option) throws IOException {
+        Files.writeString(directory.resolve("mine.txt"), MINE);
+        Shell.Said said;
+
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            String peer = "127.0.0.1:" + silent.getLocalPort();
+            Files.writeString(directory.resolve("seeds.txt"), peer);
+            dsim("torrent-make small.yaml --out small.torrent --tracker http://" + peer + "/announce")
+                    .assertSays(0);
+            said = dsim(command + " " + arguments(command, option).replace("PEER", peer) + " " + option + " mine.txt");
+        }
+
+        boolean isReplaced = !read("mine.txt").startsWith(MINE);
+        if (isReplaced) {
+            assertEquals(MINE, read("mine-old1.txt"));
+            assertTrue(said.err().contains("mine-old1.txt"), said.err());
+        } else if (option.equals("--log-file")) {
+            assertFalse(said.exitCode() == 2, said.err());
+        } else {
+            // Only a build with -Pdist can write the playground.
+            said.assertSays(2, command.equals("playground") ? "-Pdist" : "mine.txt");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run lab.yaml --csv node.py", "grade lab.yaml kim --seeds 1..1 --csv kim/node.py"})
+    void aProgramIsAnInput(String command) throws IOException {
+        dsim(command).assertSays(2, "node.py");
+
+        assertEquals("print('hi')", read("node.py"));
+        assertEquals("print('hi')", read("kim/node.py"));
+    }
+
+    private static String arguments(String command, String option) {
+        String usual = ARGUMENTS.getOrDefault(command, "").replaceFirst(option + " \\S+", "")
+                + (command.matches("(live|serve) .*") ? " --for 20ms" : "")
+                + (command.matches("(live|serve) (?!run).*") ? " --port 0" : "");
+        return ARGUMENTS.getOrDefault(command + " " + option, usual);
+    }
+
+    private Shell.Said dsim(String command) {
+        return Shell.in(directory).with(Ticker.systemTicker()).run(command.split(" +"));
+    }
+
+    private String read(String name) throws IOException {
+        return Files.readString(directory.resolve(name), StandardCharsets.ISO_8859_1);
+    }
+}
