@@ -6,7 +6,9 @@ import dsim.live.control.Conversation;
 import dsim.live.control.HostControl;
 import dsim.live.control.Script;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -26,7 +28,9 @@ final class Control implements HostControl<Input.Planned> {
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::nanos).thenComparingLong(Task::order));
 
-    private Script script = Script.EMPTY;
+    private final List<LiveNode> startingAtOnce = new ArrayList<>();
+    private final List<Runnable> afterStarts = new ArrayList<>();
+
     private long added;
     private boolean hasBegun;
     private long taskBegunAt;
@@ -40,14 +44,16 @@ final class Control implements HostControl<Input.Planned> {
     /** Starts a node after a delay, and before the other tasks of that time. */
     void start(LiveNode node, long afterNanos) {
         if (afterNanos == 0) {
-            sockets.schedule(() -> sockets.admit(node), 0);
+            startingAtOnce.add(node);
         } else {
             tasks.add(new Task(afterNanos, Long.MIN_VALUE + added++, () -> sockets.admit(node)));
         }
     }
 
-    /** Schedules the tasks that were added before the run. Called on the event loop. */
+    /** Starts the nodes without a delay, and schedules the tasks that were added before the run. Called on the event loop. */
     void begin() {
+        startingAtOnce.forEach(sockets::admit);
+        afterStarts.forEach(this::run);
         hasBegun = true;
         scheduleNext();
     }
@@ -75,23 +81,31 @@ final class Control implements HostControl<Input.Planned> {
 
     private void runNext() {
         wake = null;
-        Task task = tasks.remove();
+        run(tasks.remove().work());
+        scheduleNext();
+    }
+
+    private void run(Runnable task) {
         sockets.run(at -> {
             taskBegunAt = at;
-            task.work().run();
+            task.run();
         });
-        scheduleNext();
+    }
+
+    @Override
+    public void afterStarts(Runnable task) {
+        afterStarts.add(task);
     }
 
     @Override
     public void follow(Script planned) {
-        script = planned;
+        sockets.follow(planned);
     }
 
     @Override
     public long carryOut(String name, Input.Planned step) {
         LiveNode node = nodes.apply(name);
-        LongConsumer work = at -> node.carryOut(at, step, script);
+        LongConsumer work = at -> node.carryOut(at, step);
         switch (step.act()) {
             case REQUEST -> sockets.runOrDefer(node, taskBegunAt, work);
             case FAULT, FAULT_END -> work.accept(taskBegunAt);
@@ -120,7 +134,7 @@ final class Control implements HostControl<Input.Planned> {
 
     @Override
     public boolean isIdle() {
-        return tasks.isEmpty() && !sockets.hasTimers();
+        return tasks.isEmpty() && sockets.isIdle();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dsim.live;
 
 import dsim.actor.Address;
+import dsim.live.control.Script;
 import java.time.Instant;
 
 /** The input and output of nodes: sockets, or the recording of a run. Its methods never call the node. */
@@ -14,6 +15,12 @@ interface IoDriver {
 
     /** Sends a datagram. */
     void send(LiveNode node, Address to, byte[] datagram);
+
+    /** Sends a datagram to another node of the host, at a time since the run began. */
+    void sendAt(long dueNanos, LiveNode node, Address to, byte[] datagram);
+
+    /** The requests, the faults and the network of the run. */
+    Script script();
 
     /** Passes a request to the storage of a node. */
     void store(LiveNode node, Object request);

@@ -13,7 +13,8 @@ import dsim.codec.Decoded;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.Schema;
 import dsim.codec.Transport;
-import dsim.live.control.Script;
+import dsim.live.control.EmulatedNetwork;
+import dsim.network.DeliveryTimes;
 import dsim.network.DropReason;
 import dsim.random.Rng;
 import dsim.random.Seed;
@@ -153,11 +154,11 @@ final class LiveNode implements Context<Object, Object> {
         invoke("its start", Actor::onStart);
     }
 
-    void carryOut(long at, Input.Planned step, Script script) {
+    void carryOut(long at, Input.Planned step) {
         Runnable work = switch (step.act()) {
-            case REQUEST -> () -> onRequest(script.requests().get(step.number()));
-            case FAULT -> () -> log.fault(Kind.FAULT, script.faults().get(step.number()));
-            case FAULT_END -> () -> log.fault(Kind.FAULT_END, script.faults().get(step.number()));
+            case REQUEST -> () -> onRequest(io.script().requests().get(step.number()));
+            case FAULT -> () -> onFault(Kind.FAULT, step.number());
+            case FAULT_END -> () -> onFault(Kind.FAULT_END, step.number());
             case CRASH -> this::discardActor;
             case RESTART -> this::createActor;
             case RESTART_WITHOUT_STATE ->
@@ -169,6 +170,17 @@ final class LiveNode implements Context<Object, Object> {
             case RESUME -> () -> setPaused(false);
         };
         stepInAnyState(at, work, () -> step);
+    }
+
+    private void onFault(Kind kind, int position) {
+        Optional<EmulatedNetwork> network = io.script().network().filter(it -> it.carriesOut(position));
+        if (network.isEmpty()) {
+            log.fault(kind, io.script().faults().get(position));
+        } else if (kind == Kind.FAULT) {
+            network.get().begin(position, log.now(), log::faultOfNetwork);
+        } else {
+            network.get().end(position, log::faultOfNetwork);
+        }
     }
 
     private void onRequest(Object message) {
@@ -406,7 +418,28 @@ final class LiveNode implements Context<Object, Object> {
         } else if (transport.kind() == Transport.Kind.STREAM) {
             connections.send(to, message);
         } else {
-            framing.encode(datagramCodec(to), to, message).ifPresent(frame -> io.send(this, to, frame));
+            framing.encode(datagramCodec(to), to, message).ifPresent(frame -> sendDatagram(to, message, frame));
+        }
+    }
+
+    private void sendDatagram(Address to, Object message, byte[] frame) {
+        io.script()
+                .network()
+                .flatMap(network -> network.route(address, to, message, frame.length, log.now(), log::faultOfNetwork))
+                .ifPresentOrElse(times -> sendCopies(to, message, frame, times), () -> io.send(this, to, frame));
+    }
+
+    private void sendCopies(Address to, Object message, byte[] frame, DeliveryTimes times) {
+        if (times.copies() == 0) {
+            log.effect(() -> "loses its datagram to " + to + ": " + times.reason());
+            log.droppedOutbound(to, message, times.reason());
+            return;
+        }
+        io.sendAt(times.first(), this, to, frame);
+        if (times.copies() > 1) {
+            log.effect(() -> "duplicates its datagram to " + to);
+            log.duplicated(to, message, frame.length);
+            io.sendAt(times.second(), this, to, frame);
         }
     }
 

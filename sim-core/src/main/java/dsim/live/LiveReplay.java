@@ -110,7 +110,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
                     case RESTART, RESTART_WITHOUT_STATE -> node.isCrashed();
                 },
                 "its node is " + (node.isUp() ? "up" : "down"));
-        node.carryOut(now, step, script);
+        node.carryOut(now, step);
     }
 
     private void apply(LiveNode node, Input input) {
@@ -192,6 +192,14 @@ public final class LiveReplay implements DeprecatedReplayMethods {
 
         @Override
         public void send(LiveNode node, Address to, byte[] datagram) {}
+
+        @Override
+        public void sendAt(long dueNanos, LiveNode node, Address to, byte[] datagram) {}
+
+        @Override
+        public Script script() {
+            return script;
+        }
 
         @Override
         public void store(LiveNode node, Object request) {}

@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
 import dsim.trace.TraceDispatcher;
+import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
 
@@ -16,17 +17,28 @@ final class LiveTrace {
 
     LiveTrace(ImmutableList<TraceSink> sinks) {
         this.dispatcher =
-                new TraceDispatcher(sinks.stream().map(LiveTrace::guarded).collect(ImmutableList.toImmutableList()));
+                new TraceDispatcher(sinks.stream().map(Guarded::new).collect(ImmutableList.toImmutableList()));
     }
 
-    private static TraceSink guarded(TraceSink sink) {
-        return event -> {
+    private record Guarded(TraceSink sink) implements TraceSink {
+
+        @Override
+        public void on(TraceEvent event) {
             try {
                 sink.on(event);
             } catch (RuntimeException | AssertionError thrown) {
                 throw new SinkFailure(thrown);
             }
-        };
+        }
+
+        @Override
+        public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+            sink.onPartsOfFault(parts);
+        }
+    }
+
+    void fault(Kind kind, long at, String faultKind, String text, ImmutableList<ImmutableList<Address>> parts) {
+        dispatcher.emitFault(kind, at, faultKind, text, parts);
     }
 
     void emit(Kind kind, long at, Address node, Object subject) {

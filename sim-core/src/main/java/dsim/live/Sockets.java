@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.codec.Deadlines;
+import dsim.live.control.Script;
 import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -31,6 +32,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,6 +94,8 @@ final class Sockets implements IoDriver {
     private final ListMultimap<LiveNode, LongConsumer> deferred = ArrayListMultimap.create();
     private final Consumer<NodeFailure> failed;
     private final Consumer<Throwable> broken;
+    private final DelayLine delayed = new DelayLine(this);
+    private Script script = Script.EMPTY;
     private volatile boolean isOver;
 
     /**
@@ -201,6 +205,10 @@ final class Sockets implements IoDriver {
         deadlines.put(node, nodeDeadlines);
     }
 
+    void follow(Script planned) {
+        script = planned;
+    }
+
     /** Assigns a bound channel to a node. */
     void serve(LiveNode node, Channel channel) {
         listening.put(node, channel);
@@ -220,7 +228,7 @@ final class Sockets implements IoDriver {
         wallOrigin = Instant.now();
     }
 
-    /** Waits until the nodes without a delay have started, and a first task has run after them. */
+    /** Runs the task that starts the nodes without a delay, and waits for it. */
     void awaitStarts(Runnable first) throws InterruptedException {
         loop.schedule(first, 0, TimeUnit.NANOSECONDS).await();
     }
@@ -280,8 +288,9 @@ final class Sockets implements IoDriver {
         return timers.longestDelay();
     }
 
-    boolean hasTimers() {
-        return !timers.isEmpty();
+    /** Whether no timer is set, and no datagram is held back. */
+    boolean isIdle() {
+        return timers.isEmpty() && delayed.isEmpty();
     }
 
     /** Runs a step of a node and flushes its output. Does nothing if the run or the node has ended. */
@@ -425,6 +434,29 @@ final class Sockets implements IoDriver {
             throw new AssertionError(node + " has no port");
         }
         endpoint.send(to, datagram);
+    }
+
+    @Override
+    public void sendAt(long dueNanos, LiveNode node, Address to, byte[] datagram) {
+        delayed.add(dueNanos, () -> {
+            if (node.isUp()) {
+                send(node, to, datagram);
+            } else {
+                deliverWithoutSocket(node.address, to, datagram);
+            }
+        });
+    }
+
+    /** A datagram on its way survives the crash of its sender, although the crash has closed the sender's socket. */
+    private void deliverWithoutSocket(Address from, Address to, byte[] datagram) {
+        udpEndpoints.keySet().stream()
+                .filter(node -> node.address.equals(to) && node.isUp())
+                .forEach(node -> step(node, at -> node.receiveDatagram(at, from, ByteBuffer.wrap(datagram))));
+    }
+
+    @Override
+    public Script script() {
+        return script;
     }
 
     @Override

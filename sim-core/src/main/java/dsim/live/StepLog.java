@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
+import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
-import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -81,7 +81,11 @@ final class StepLog {
     }
 
     void fault(Kind kind, String text) {
-        trace.emit(kind, now, TraceEvent.noNode(), text);
+        trace.fault(kind, now, "", text, ImmutableList.of());
+    }
+
+    void faultOfNetwork(Kind kind, FaultSchedule.Entry entry, ImmutableList<ImmutableList<Address>> parts) {
+        trace.fault(kind, now, entry.fault().kind().toString(), entry.text(), parts);
     }
 
     /** Reports a client's request to a node that is down. */
@@ -91,6 +95,10 @@ final class StepLog {
 
     void sent(Address to, Object message, int bytes) {
         trace.emit(Kind.SEND, now, address, to, message, bytes, "");
+    }
+
+    void duplicated(Address to, Object message, int bytes) {
+        trace.emit(Kind.DUPLICATE, now, address, to, message, bytes, "");
     }
 
     void delivered(Address from, Object message) {

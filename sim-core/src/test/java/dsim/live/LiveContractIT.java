@@ -3,11 +3,22 @@ package dsim.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.codec.Transport;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.fault.plan.Targets;
+import dsim.live.control.EmulatedNetwork;
+import dsim.live.control.Script;
+import dsim.network.Latency;
+import dsim.network.Link;
+import dsim.network.Network;
 import dsim.testkit.HostContract;
 import dsim.trace.TraceEvent;
 import java.io.IOException;
@@ -21,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
@@ -39,6 +51,7 @@ class LiveContractIT extends HostContract {
         private final Map<Address, String> names = new HashMap<>();
         private final Map<String, ActorFactory<Word, Wait>> roles = new LinkedHashMap<>();
         private final Map<String, Transport<Word>> transports = new LinkedHashMap<>();
+        private FaultSchedule faults = FaultSchedule.none();
         private final List<Step> steps = new ArrayList<>();
         private final LiveHost host = LiveHost.recorded(SEED, steps::add, this::tell);
 
@@ -88,6 +101,28 @@ class LiveContractIT extends HostContract {
         }
 
         @Override
+        public void disturb(Fault fault) {
+            faults = new FaultSchedule(ImmutableList.of(
+                    new FaultSchedule.Entry(Duration.ZERO, Optional.empty(), fault, false, fault.toString())));
+            host.control().follow(script());
+            host.control()
+                    .afterStarts(() -> host.control()
+                            .carryOut(
+                                    transports.keySet().iterator().next(),
+                                    new Input.Planned(Input.Planned.Act.FAULT, 0)));
+        }
+
+        private Script script() {
+            EmulatedNetwork network = new EmulatedNetwork(
+                    SEED,
+                    Network.builder(names.size(), Link.of(Latency.constant(Duration.ofMillis(1)))),
+                    ImmutableMap.copyOf(Maps.transformValues(names, name -> Address.of(name, 1))),
+                    faults,
+                    new Targets(SEED, role -> List.of()));
+            return new Script(ImmutableList.of(), ImmutableList.of("the fault"), Optional.of(network));
+        }
+
+        @Override
         public void run(BiConsumer<String, TraceEvent> listener) {
             reported.set((node, event) -> {
                 boolean isOwn =
@@ -104,6 +139,7 @@ class LiveContractIT extends HostContract {
         /** Replays the recorded steps without sockets, and compares their effects. */
         private void replay() {
             LiveReplay replay = new LiveReplay(SEED);
+            replay.follow(faults.entries().isEmpty() ? Script.EMPTY : script());
             names.forEach((address, name) -> {
                 if (roles.containsKey(name)) {
                     replay.add(

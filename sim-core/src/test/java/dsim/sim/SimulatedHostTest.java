@@ -56,6 +56,12 @@ class SimulatedHostTest extends HostContract {
                     ImmutableList.of(new FaultSchedule.Entry(at, Optional.empty(), crash, false, crash.toString())));
         }
 
+        @Override
+        public void disturb(Fault fault) {
+            faults = new FaultSchedule(ImmutableList.of(
+                    new FaultSchedule.Entry(Duration.ZERO, Optional.empty(), fault, false, fault.toString())));
+        }
+
         /** Ends the run. */
         private static final class Ended extends RuntimeException {
             private static final long serialVersionUID = 1;

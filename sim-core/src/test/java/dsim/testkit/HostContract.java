@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
@@ -18,6 +20,8 @@ import dsim.codec.Decoded;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
+import dsim.fault.Fault;
+import dsim.fault.Target;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -30,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +82,9 @@ public abstract class HostContract {
 
         /** Crashes a node at a time by which it has received a message. A slow host waits for that message. */
         void crash(String name, Duration at);
+
+        /** Applies a fault to the links from the beginning of the run. The fault names a node as {@code NAME:1}. */
+        void disturb(Fault fault);
 
         /** Runs until {@link Told.Enough} is emitted, or for a time that no test needs. */
         void run(BiConsumer<String, TraceEvent> reported);
@@ -887,5 +895,75 @@ public abstract class HostContract {
 
         assertEquals("2 from b end!", story("a").replace("drop down ", "").replace("drop no-such-node ", ""));
         assertEquals("1", story("b"));
+    }
+
+    // ---- faults of links
+
+    private static Target named(String name) {
+        return Target.of(Address.of(name, 1));
+    }
+
+    /** Sends the numbers from 0 to each peer, after the faults of the first instant have begun. */
+    private static ActorFactory<Word, Wait> countingTo(int end, Address... peers) {
+        return context -> new Script(context) {
+            @Override
+            public void onStart() {
+                after(1, "go");
+            }
+
+            @Override
+            public void onTimer(Wait timer) {
+                for (Address peer : peers) {
+                    IntStream.range(0, end).forEach(number -> context.send(peer, new Word.Number(number)));
+                }
+            }
+        };
+    }
+
+    @Test
+    void aPartitionDropsOnlyTheDatagramsBetweenItsBlocks() {
+        stage.join("a", DATAGRAM);
+        stage.play("a", countingTo(1, stage.join("far", DATAGRAM), stage.join("near", DATAGRAM)));
+        stage.play("far", silent());
+        stage.play("near", hearing(1));
+        stage.disturb(new Fault.Partition(
+                ImmutableList.of(new Target.Union(ImmutableList.of(named("a"), named("near"))), named("far"))));
+
+        run();
+
+        assertEquals(List.of("go! drop cut", "", "0"), List.of(story("a"), story("far"), story("near")));
+    }
+
+    @Test
+    void aLossyLinkEitherDropsOrDeliversEachDatagram() {
+        List<Object> lost = new ArrayList<>();
+        List<Object> arrived = new ArrayList<>();
+        stage.join("a", DATAGRAM);
+        stage.play("a", countingTo(100, stage.join("b", DATAGRAM)));
+        stage.play("b", context -> new Script(context) {
+            @Override
+            public void onMessage(Address from, Word message) {
+                arrived.add(message);
+                if (arrived.size() % (100 - lost.size())
+                        == 0) { // a live stage delivers all messages again in its replay
+                    enough();
+                }
+            }
+        });
+        stage.disturb(new Fault.Lose(named("a"), named("b"), false, 0.3));
+
+        stage.run((node, event) -> {
+            if (event.kind() == TraceEvent.Kind.DROP) {
+                lost.add(event.subject());
+            }
+        });
+
+        assertEquals(
+                30,
+                lost.size(),
+                3 * Math.sqrt(100 * 0.3 * 0.7)); // three standard deviations of the binomial distribution
+        assertEquals(
+                100,
+                Sets.symmetricDifference(Set.copyOf(lost), Set.copyOf(arrived)).size());
     }
 }

@@ -11,6 +11,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.document.Answer;
 import dsim.document.Document;
+import dsim.document.Section;
 import dsim.document.Value;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
@@ -18,6 +19,7 @@ import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +117,11 @@ public record Untested(
 
     /** The line with another way to get all kinds of faults, such as {@code add --faults all}. */
     public Optional<String> sentence(String remedy) {
-        List<String> parts = new ArrayList<>();
+        return sentence(remedy, List.of());
+    }
+
+    private Optional<String> sentence(String remedy, Collection<String> notApplied) {
+        List<String> parts = new ArrayList<>(notApplied);
         if (!checks.isEmpty()) {
             parts.add((checks.size() == 1 ? "the as-written check of " : "the as-written checks of ")
                     + named(checks.asList()) + " (changed scenario)");
@@ -150,6 +156,14 @@ public record Untested(
     /** Like {@link #addTo(Document)}, with another way to get all kinds of faults. */
     public Document addTo(Document report, String remedy) {
         return addTo(report, sentence(remedy));
+    }
+
+    /** Like {@link #addTo(Document)}, for a live run that has not applied some keys of its scenario. Each key has a phrase for the line. */
+    public Document addTo(Document report, ImmutableMap<String, String> notApplied) {
+        Section keys = new Value.Fields(
+                        () -> ImmutableMap.of("notApplied", notApplied.keySet().asList()))
+                .asSection();
+        return addTo(notApplied.isEmpty() ? report : report.with(keys), sentence("", notApplied.values()));
     }
 
     private Document addTo(Document report, Optional<String> line) {

@@ -389,7 +389,8 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
         int from = position(isDrop ? event.node() : event.peer());
         int to = position(isDrop ? event.peer() : event.node());
         List<RecordedEvent> waiting = underWay.get(isLive ? content(event, from, to) : event.message());
-        Optional<RecordedEvent> sent = waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.remove(0));
+        int ending = isLive && isDrop ? waiting.size() - 1 : 0; // a live run drops a datagram as it is sent
+        Optional<RecordedEvent> sent = waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.remove(ending));
         if (sent.isEmpty() && filter.equals(EventFilter.ALL) && (oneIn == 1 || !handled.containsKey(from))) {
             int type = name(MessageTypes.nameOf(event.subject()));
             int sample = (int) Mix.finish(event.index());

@@ -86,6 +86,7 @@ final class DroppedPlan {
 
     private boolean isTestableWithoutPlan(int check) {
         return !UntestedChecks.isUnknownMetric(live, check)
+                && !neverWithoutPlan(passes(check))
                 && withoutPlan
                         .get()
                         .filter(run -> !run.verdicts().get(check).isVacuous())
@@ -103,15 +104,19 @@ final class DroppedPlan {
         }
         Verdict verdict = live.verdicts().get(check);
         Predicate<RunResult> isTested = run -> !run.verdicts().get(check).isVacuous();
-        Predicate<RunResult> passes =
-                isTested.and(run -> run.verdicts().get(check).holds());
+
         if (!verdict.holds()) {
-            return !UntestedChecks.isOfSafety(live, check) && onlyWithPlan(passes);
+            return !UntestedChecks.isOfSafety(live, check) && onlyWithPlan(passes(check));
         }
         return UntestedChecks.isUnknownMetric(live, check)
                 || (UntestedChecks.hasSeenNothing(verdict)
                         && (!live.roles().isEmpty() || onlyWithPlan(isTested) || needsPlanForRole()))
-                || neverWithoutPlan(passes);
+                || neverWithoutPlan(passes(check));
+    }
+
+    private static Predicate<RunResult> passes(int check) {
+        return run -> !run.verdicts().get(check).isVacuous()
+                && run.verdicts().get(check).holds();
     }
 
     /** Whether something happens with the plan, while without the plan even a longer live run would wait for it in vain. */

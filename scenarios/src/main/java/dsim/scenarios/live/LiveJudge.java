@@ -2,24 +2,33 @@ package dsim.scenarios.live;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
+import dsim.check.RoleTracker;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
+import dsim.fault.plan.FaultEffectText;
+import dsim.fault.plan.Targets;
 import dsim.live.Input;
 import dsim.live.Input.Planned.Act;
 import dsim.live.LiveSummary;
 import dsim.live.NodeFailure;
+import dsim.live.control.EmulatedNetwork;
 import dsim.live.control.Script;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.Abort;
+import dsim.scenarios.run.FailureStory;
+import dsim.scenarios.run.NodeTable;
 import dsim.scenarios.run.RunEvaluator;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trail.TrailRecorder;
+import dsim.trace.TraceSink;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +44,13 @@ final class LiveJudge {
     private final Scenario scenario;
     private final int firstRandomFault;
     private final RunEvaluator evaluator;
+    private final Optional<EmulatedNetwork> network;
+
+    /** Present if the run has the scenario's network, because only then does dsim know which messages were lost. */
+    private final Optional<TrailRecorder> trail;
+
+    /** The targets of the network's faults. They follow the planned steps alone, because a replay has no {@link PlanRunner}. */
+    private final Targets targetsOfLinks;
 
     /** When each fault began and which nodes it hit, by its position. */
     private final Map<Integer, Long> begunAt = new HashMap<>();
@@ -42,12 +58,32 @@ final class LiveJudge {
     private final ListMultimap<Integer, Address> hit = ArrayListMultimap.create();
 
     /** Creates the judge of a plan, whose scenario has been compiled with the real addresses. */
-    LiveJudge(LivePlan plan, AlgorithmRegistry registry, Scenario written) {
+    LiveJudge(LivePlan plan, AlgorithmRegistry registry, Scenario written, ImmutableMap<Address, Address> known) {
         this.plan = plan;
         this.registry = registry;
         this.firstRandomFault = written.faults().entries().size();
         this.scenario = plan.isAsPlanned() ? written.withDrawnFaults().withDrawnRequests() : written;
         this.evaluator = plan.isAsPlanned() ? RunEvaluator.asPlanned(scenario) : new RunEvaluator(scenario);
+        this.targetsOfLinks = newTargets();
+        this.network = plan.hasNetwork() ? Optional.of(network(known)) : Optional.empty();
+        this.trail = network.map(any -> new TrailRecorder(scenario, evaluator::hasFailed));
+    }
+
+    private EmulatedNetwork network(ImmutableMap<Address, Address> known) {
+        ImmutableMap<Address, Address> names = scenario.groups().stream()
+                .flatMap(group -> group.addresses().stream())
+                .collect(ImmutableMap.toImmutableMap(node -> known.getOrDefault(node, node), node -> node));
+        FaultSchedule faults = plan.isAsPlanned() ? scenario.faults() : FaultSchedule.none();
+        return new EmulatedNetwork(scenario.seed(), NodeTable.of(scenario).network(), names, faults, targetsOfLinks);
+    }
+
+    /** Targets that know the present holders of the run's roles. */
+    Targets newTargets() {
+        return new Targets(
+                scenario.seed(),
+                role -> Optional.ofNullable(evaluator.roles().get(role))
+                        .map(RoleTracker::holders)
+                        .orElse(ImmutableList.of()));
     }
 
     /** The scenario; if the run follows its plan, with the random faults and requests of its seed. */
@@ -55,16 +91,21 @@ final class LiveJudge {
         return scenario;
     }
 
-    RunEvaluator evaluator() {
-        return evaluator;
+    /** The sinks that have to see every event of the run. */
+    ImmutableList<TraceSink> listeners() {
+        ImmutableList.Builder<TraceSink> sinks =
+                ImmutableList.<TraceSink>builder().addAll(evaluator.listeners());
+        trail.map(MatchedMessages::new).ifPresent(sinks::add);
+        return sinks.build();
     }
 
     Script script() {
         return plan.isAsPlanned()
                 ? new Script(
                         ImmutableList.copyOf(Lists.transform(scenario.workload(), PlannedAction::message)),
-                        ImmutableList.copyOf(Lists.transform(scenario.faults().entries(), FaultSchedule.Entry::text)))
-                : Script.EMPTY;
+                        ImmutableList.copyOf(Lists.transform(scenario.faults().entries(), FaultSchedule.Entry::text)),
+                        network)
+                : new Script(ImmutableList.of(), ImmutableList.of(), network);
     }
 
     /** Notes the effect of a fault. The restart at the end of a crash is no further effect. */
@@ -74,19 +115,31 @@ final class LiveJudge {
         } else if (step.act() != Act.REQUEST && Objects.equals(begunAt.get(step.number()), atNanos)) {
             hit.put(step.number(), Group.address(node));
         }
+        if (step.act() == Act.CRASH) {
+            targetsOfLinks.onCrash(
+                    scenario.faults().entries().get(step.number()), ImmutableList.copyOf(hit.get(step.number())));
+        }
     }
 
     LiveResult result(LiveSummary end, Optional<HostFindings> findings) {
         FaultReport faults =
                 new FaultReport(IntStream.range(0, script().faults().size())
-                        .mapToObj(this::effect)
+                        .mapToObj(position ->
+                                network.flatMap(links -> links.effect(position)).orElseGet(() -> effect(position)))
                         .collect(ImmutableList.toImmutableList()));
         RunResult result = evaluator.result(
                 end.duration().toNanos(),
                 faults,
                 firstRandomFault,
                 end.failures().stream().findFirst().map(LiveJudge::abort));
-        return new LiveResult(excused(result), end, findings);
+        RunResult judged = excused(result);
+        boolean isWhole = findings.isPresent();
+        return new LiveResult(
+                trail.filter(any -> isWhole)
+                        .map(events -> FailureStory.addTo(judged, events))
+                        .orElse(judged),
+                end,
+                findings);
     }
 
     private RunResult excused(RunResult result) {
@@ -113,7 +166,7 @@ final class LiveJudge {
         Long begun = begunAt.get(position);
         if (begun == null) {
             return new FaultReport.Line(
-                    fault, OptionalLong.empty(), OptionalLong.empty(), 0, "did not happen, because the run had ended");
+                    fault, OptionalLong.empty(), OptionalLong.empty(), 0, FaultEffectText.whyNotBegun(fault, false));
         }
         ImmutableList<Address> nodes = ImmutableList.copyOf(hit.get(position));
         String names = nodes.isEmpty() ? "nothing" : String.join(", ", Lists.transform(nodes, Address::host));

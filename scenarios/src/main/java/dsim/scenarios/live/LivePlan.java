@@ -4,10 +4,14 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.check.Trigger;
+import dsim.codec.Transport;
 import dsim.document.Document;
+import dsim.fault.FaultKind;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Diagnostics;
@@ -24,12 +28,14 @@ import java.util.stream.Stream;
  * A live run as data, complete enough to create the same actors in another process.
  *
  * @param name of the scenario
- * @param definition the scenario with all defaults. Parameters that name a node may be {@code HOST:PORT}. The network and the
- *     clocks have no effect in a live run
+ * @param definition the scenario with all defaults. Parameters that name a node may be {@code HOST:PORT}. The clocks
+ *     have no effect in a live run
  * @param listen the listen addresses by node name; port 0 selects a free port. The default is {@code 127.0.0.1:0}
  * @param isAsPlanned whether the run sends the workload and injects the faults
+ * @param hasNetwork whether the datagrams between the nodes pass through the scenario's network
  */
-public record LivePlan(String name, String definition, ImmutableMap<String, Address> listen, boolean isAsPlanned) {
+public record LivePlan(
+        String name, String definition, ImmutableMap<String, Address> listen, boolean isAsPlanned, boolean hasNetwork) {
 
     private static final Address LOOPBACK = Address.of("127.0.0.1", 0);
 
@@ -39,7 +45,8 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
      * @throws IllegalArgumentException if the scenario has errors; the message lists all of them
      */
     public static LivePlan of(ParseResult reading) {
-        return new LivePlan(reading.orThrow().name(), reading.definition().orElseThrow(), ImmutableMap.of(), false);
+        return new LivePlan(
+                reading.orThrow().name(), reading.definition().orElseThrow(), ImmutableMap.of(), false, false);
     }
 
     /** Whether {@link #asPlanned} makes a difference for a scenario. */
@@ -51,7 +58,27 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
 
     /** A copy whose run sends the workload and injects the faults. */
     public LivePlan asPlanned() {
-        return new LivePlan(name, definition, listen, true);
+        return new LivePlan(name, definition, listen, true, hasNetwork);
+    }
+
+    /** A copy whose datagrams get the loss, the latency and the duplicates of the scenario's network. */
+    public LivePlan withNetwork() {
+        return new LivePlan(name, definition, listen, isAsPlanned, true);
+    }
+
+    /** Whether a scenario has faults that only a run {@link #withNetwork} can inject. */
+    public static boolean hasFaultsOfNetwork(Scenario scenario) {
+        return Stream.concat(
+                        scenario.faults().entries().stream()
+                                .map(entry -> entry.fault().kind()),
+                        scenario.chaos().stream()
+                                .flatMap(chaos -> chaos.kinds().stream())
+                                .map(Chaos.Kind::faultKind))
+                .anyMatch(kind -> kind.scope() != FaultKind.Scope.NODES);
+    }
+
+    static boolean usesTcp(Group group) {
+        return group.program().transport().kind() == Transport.Kind.STREAM;
     }
 
     /** A copy in which a node listens at another address. */
@@ -63,7 +90,8 @@ public record LivePlan(String name, String definition, ImmutableMap<String, Addr
                         .putAll(listen)
                         .put(node, at)
                         .buildKeepingLast(),
-                isAsPlanned);
+                isAsPlanned,
+                hasNetwork);
     }
 
     /** The entries of a list of the definition, such as {@code expect}, each in one line. */

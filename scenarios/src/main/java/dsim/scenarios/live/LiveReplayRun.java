@@ -111,8 +111,8 @@ public record LiveReplayRun(
             this.recording = Recording.parse(lines.first(), build);
             ImmutableMap<Address, Address> known = known(recording.addresses());
             Scenario scenario = scenario(recording, registry, known);
-            this.judge = new LiveJudge(recording.plan(), registry, scenario);
-            List<TraceSink> sinks = new ArrayList<>(judge.evaluator().listeners());
+            this.judge = new LiveJudge(recording.plan(), registry, scenario, known);
+            List<TraceSink> sinks = new ArrayList<>(judge.listeners());
             sinks.addAll(listeners);
             this.replay = new LiveReplay(
                     scenario.seed(),

@@ -10,12 +10,14 @@ import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Value;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.compile.Untested;
+import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import java.time.Duration;
@@ -85,7 +87,10 @@ public final class LiveRunReport {
         Document report = own.map(it -> world == RunReport.World.LIVE ? it : withRun(it, ofRun))
                 .orElse(ofRun);
         report = plan.namingLeftOutFaults(report, result.run().scenario());
-        report = Untested.of(changes.setAside()).addTo(report);
+        if (hasUsersChecks) {
+            report = Untested.of(changes.setAside())
+                    .addTo(withLosses(report), NotApplied.in(plan, result.run().scenario()));
+        }
         return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
     }
 
@@ -148,6 +153,19 @@ public final class LiveRunReport {
                 .asSection());
 
         return new Document(ofRun.title(), own.status(), own.summary(), sections.build(), ofRun.data(), own.next());
+    }
+
+    private Document withLosses(Document report) {
+        Measured dropped = result.run().metrics().get("dropped.by-reason");
+        if (!plan.hasNetwork() || dropped == null) {
+            return report;
+        }
+        long lost = LiveSentences.LOSSES.stream()
+                .mapToLong(reason -> Math.round(dropped.parts().getOrDefault(reason, 0.0)))
+                .sum();
+        return lost == 0
+                ? report
+                : answering(report, "The scenario's network has lost " + Numbers.counted(lost, "message") + ".");
     }
 
     private Document withoutVerdict(Document report) {

@@ -18,6 +18,7 @@ final class NamedNodes implements TraceSink {
 
     private final ImmutableBiMap<Address, Address> names;
     private final TraceDispatcher dispatcher;
+    private ImmutableList<ImmutableList<Address>> partsOfFault = ImmutableList.of();
 
     /**
      * A translation for some sinks.
@@ -30,7 +31,21 @@ final class NamedNodes implements TraceSink {
     }
 
     @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        partsOfFault = parts;
+    }
+
+    @Override
     public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.FAULT || event.kind() == TraceEvent.Kind.FAULT_END) {
+            dispatcher.emitFault(
+                    event.kind(),
+                    event.timeNanos(),
+                    event.faultKind(),
+                    event.subject().toString(),
+                    partsOfFault);
+            return;
+        }
         dispatcher.emit(
                 event.kind(),
                 event.timeNanos(),

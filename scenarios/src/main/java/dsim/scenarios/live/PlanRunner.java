@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 import dsim.actor.Address;
-import dsim.check.RoleTracker;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
@@ -29,7 +28,7 @@ import java.util.function.Predicate;
 /** Sends the workload of a scenario to live nodes, and crashes, restarts and pauses them by the same rules as the simulator. */
 final class PlanRunner {
 
-    /** The faults that a live run can inject. {@link UnsupportedFaults} refuses all other kinds before the run. */
+    /** The faults of nodes that a live run can inject. {@link UnsupportedFaults} refuses the others before the run. */
     static final ImmutableSet<FaultKind> KINDS = ImmutableSet.of(FaultKind.CRASH, FaultKind.RESTART, FaultKind.PAUSE);
 
     /** How often a fault looks for the holder of its role while it has to wait. */
@@ -51,21 +50,26 @@ final class PlanRunner {
         this.judge = judge;
         this.scenario = judge.scenario();
         this.holds = new Holds(scenario.faults());
-        this.targets = new Targets(
-                scenario.seed(),
-                role -> Optional.ofNullable(judge.evaluator().roles().get(role))
-                        .map(RoleTracker::holders)
-                        .orElse(ImmutableList.of()));
+        this.targets = judge.newTargets();
         this.waitingFaults = new WaitingFaults(targets);
     }
 
     /** Schedules the plan, before the run. No node reads a message between the requests of one instant. */
     void schedule() {
-        host.follow(judge.script());
+
         ImmutableList<FaultSchedule.Entry> faults = scenario.faults().entries();
         for (int fault : ContiguousSet.closedOpen(0, faults.size())) {
             FaultSchedule.Entry entry = faults.get(fault);
-            host.at(entry.at().toNanos(), () -> onDue(fault, entry));
+            if (entry.fault().singleMessage().isPresent()) {
+                continue; // the network begins this fault when the message is sent
+            }
+            if (entry.at().isZero() && entry.fault().kind().scope() == FaultKind.Scope.LINKS) {
+                // The starts take real time, in which the first datagrams become due. As in the simulator, their
+                // answers meet the fault.
+                host.afterStarts(() -> onDue(fault, entry));
+            } else {
+                host.at(entry.at().toNanos(), () -> onDue(fault, entry));
+            }
             entry.lasting()
                     .ifPresent(lasting -> host.at(entry.at().plus(lasting).toNanos(), () -> end(fault, entry, false)));
         }
@@ -96,6 +100,13 @@ final class PlanRunner {
 
     private void begin(int position, FaultSchedule.Entry entry) {
         announce(Act.FAULT, position);
+        if (entry.fault()
+                instanceof Fault.OfNodes) { // the network carries out the other faults when they are announced
+            hitNodes(position, entry);
+        }
+    }
+
+    private void hitNodes(int position, FaultSchedule.Entry entry) {
         List<Address> running = select(entry, node -> host.isUp(node.host()) && !holds.spares(entry, node));
         List<Address> downByChance = select(entry, node -> holds.isUpInPlan(entry, node));
         List<Address> both = ImmutableList.copyOf(Iterables.concat(running, downByChance));

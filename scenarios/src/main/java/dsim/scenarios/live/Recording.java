@@ -32,6 +32,7 @@ public record Recording(
 
     private static final String FORMAT = "recording";
     private static final String AS_PLANNED = "asPlanned";
+    private static final String WITH_NETWORK = "withNetwork";
 
     /** The first characters of every recording. */
     public static final String BEGINNING = "{\"recording\"";
@@ -45,6 +46,7 @@ public record Recording(
                 .put("options", options.orElse(ImmutableMap.of()))
                 .put("changes", changes.json())
                 .putAll(plan.isAsPlanned() ? ImmutableMap.of(AS_PLANNED, true) : ImmutableMap.of())
+                .putAll(plan.hasNetwork() ? ImmutableMap.of(WITH_NETWORK, true) : ImmutableMap.of())
                 .buildOrThrow();
     }
 
@@ -79,7 +81,8 @@ public record Recording(
                         JsonReader.text(object, "scenario"),
                         origin.definition(JsonReader.text(object, "definition")),
                         ImmutableMap.of(),
-                        Objects.equals(object.get(AS_PLANNED), true)),
+                        Objects.equals(object.get(AS_PLANNED), true),
+                        Objects.equals(object.get(WITH_NETWORK), true)),
                 addresses.buildOrThrow(),
                 options(object),
                 object.get("changes") instanceof Map<?, ?> changes

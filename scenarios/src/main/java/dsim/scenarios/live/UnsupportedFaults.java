@@ -6,11 +6,14 @@ import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.model.Chaos;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /** Finds the faults of a scenario that a live run cannot inject. */
 public final class UnsupportedFaults {
@@ -22,11 +25,9 @@ public final class UnsupportedFaults {
         ImmutableList.Builder<Diagnostic> problems = ImmutableList.builder();
         ImmutableList<FaultSchedule.Entry> faults = reading.orThrow().faults().entries();
         for (int i = 0; i < faults.size(); i++) {
-            FaultKind kind = faults.get(i).fault().kind();
-            if (!PlanRunner.KINDS.contains(kind)) {
-                problems.add(at(
-                        placeOfFault(reading, i),
-                        "can crash, restart and pause nodes, but cannot inject '" + kind + "'. Remove this fault"));
+            Optional<String> obstacle = obstacle(faults.get(i).fault().kind(), reading.orThrow());
+            if (obstacle.isPresent()) {
+                problems.add(at(placeOfFault(reading, i), obstacle.get() + ". Remove this fault"));
             } else if (faults.get(i).when().isPresent()) {
                 problems.add(
                         at(placeOfFault(reading, i), "injects faults only at fixed times. Replace 'when' by 'at'"));
@@ -35,15 +36,33 @@ public final class UnsupportedFaults {
                         at(placeOfFault(reading, i), "injects faults only at fixed times. Remove 'wait-for-send'"));
             }
         }
-        if (reading.orThrow()
-                .chaos()
-                .filter(chaos ->
-                        !chaos.kinds().stream().map(Chaos.Kind::faultKind).allMatch(PlanRunner.KINDS::contains))
-                .isPresent()) {
+        List<Chaos.Kind> kinds = reading.orThrow().chaos().stream()
+                .flatMap(chaos -> chaos.kinds().stream())
+                .toList();
+        List<FaultKind> impossible = kinds.stream()
+                .map(Chaos.Kind::faultKind)
+                .filter(kind -> obstacle(kind, reading.orThrow()).isPresent())
+                .distinct()
+                .toList();
+        if (!impossible.isEmpty()) {
             Tree chaos = reading.draft().orElseThrow().get("chaos").orElseThrow();
-            problems.add(at(chaos.place(), "cannot inject all these random faults. Write 'kinds: [crash, pause]'"));
+            problems.add(at(
+                    chaos.place(),
+                    "cannot inject the random faults " + impossible
+                            + ". List other kinds, as in 'kinds: [crash, pause]'"));
         }
         return problems.build();
+    }
+
+    private static Optional<String> obstacle(FaultKind kind, Scenario scenario) {
+        if (kind.scope() == FaultKind.Scope.NODES) {
+            return Optional.of("can crash, restart and pause nodes, but cannot inject '" + kind + "'")
+                    .filter(any -> !PlanRunner.KINDS.contains(kind));
+        }
+        return scenario.groups().stream()
+                .filter(LivePlan::usesTcp)
+                .findFirst()
+                .map(group -> "cannot inject '" + kind + "' into TCP, which the group " + group.name() + " uses");
     }
 
     /** The first value of a fault that the user has written. */

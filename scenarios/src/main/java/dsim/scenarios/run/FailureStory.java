@@ -43,6 +43,11 @@ public final class FailureStory {
 
     private FailureStory() {}
 
+    /** Adds the story of its failure to the result of a live run. Internal: may change in any release. */
+    public static RunResult addTo(RunResult result, TrailRecorder recorder) {
+        return result.withFirst(of(result, recorder, List.of()));
+    }
+
     /** The sections for the report of a run; none if no check has failed. */
     static ImmutableList<Section> of(RunResult result, TrailRecorder recorder, Iterable<Trail.Listener> listeners) {
         Optional<Verdict> failure = firstFailure(result);

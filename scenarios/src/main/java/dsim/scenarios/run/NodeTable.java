@@ -133,8 +133,8 @@ public final class NodeTable {
         return identities;
     }
 
-    /** The network between the nodes. */
-    Network.Builder network() {
+    /** The network between the nodes. Internal: may change in any release. */
+    public Network.Builder network() {
         Supplier<ImmutableMap<Address, Integer>> indexes = Suppliers.memoize(() -> groups.values().stream()
                 .flatMap(ImmutableList::stream)
                 .collect(ImmutableMap.toImmutableMap(node -> node, Address::index))); // most networks are uniform

@@ -199,14 +199,14 @@ class AsPlannedIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{}", "{faults: 2}", "{storm: true}"})
+    @ValueSource(strings = {"{}", "{faults: 2}", "{storm: true, kinds: [power-loss]}"})
     void namesTheLinesOfOtherFaults(String chaos) {
         ParseResult reading = LiveRuns.read("""
             stop: {at: 60s}
             nodes: {p: {run: bully, count: 3}}
             faults:
               - {at: 1s, crash: p1}
-              - {at: 2s, partition: {of: p, into: 2}}
+              - {at: 2s, power-loss: p2}
               - {when: has-leader, crash: leader}
             chaos: %s
             """.formatted(chaos));

@@ -1,14 +1,16 @@
 package dsim.live.control;
 
 import com.google.common.collect.ImmutableList;
+import java.util.Optional;
 
 /**
  * The requests and faults that the planned steps of a run refer to by their positions.
  *
  * @param requests the messages of clients
  * @param faults the subjects of the faults' events
+ * @param network decides the fate of the datagrams between the nodes; empty if only the real network does
  */
-public record Script(ImmutableList<Object> requests, ImmutableList<String> faults) {
+public record Script(ImmutableList<Object> requests, ImmutableList<String> faults, Optional<EmulatedNetwork> network) {
 
-    public static final Script EMPTY = new Script(ImmutableList.of(), ImmutableList.of());
+    public static final Script EMPTY = new Script(ImmutableList.of(), ImmutableList.of(), Optional.empty());
 }

@@ -13,6 +13,8 @@ import dsim.trace.TraceSink;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Prints the sentences of a {@link Narrator} as the events happen. */
 public final class Narration implements TraceSink {
@@ -35,6 +37,7 @@ public final class Narration implements TraceSink {
     private final Narrator narrator;
     private final Output output;
     private ImmutableMap<String, Address> real = ImmutableMap.of();
+    private Function<TraceEvent, Optional<String>> further = event -> Optional.empty();
     private Runnable before = () -> {};
 
     /** Prints the sentences in lines that fit a terminal. */
@@ -74,6 +77,12 @@ public final class Narration implements TraceSink {
         return text;
     }
 
+    /** Sets the sentences for events about which the narrator says nothing. */
+    public Narration adding(Function<TraceEvent, Optional<String>> sentences) {
+        further = sentences;
+        return this;
+    }
+
     /** Sets an action to run before each sentence, such as clearing a status line. */
     public Narration before(Runnable action) {
         before = action;
@@ -87,7 +96,7 @@ public final class Narration implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        narrator.sentence(event).ifPresent(sentence -> {
+        narrator.sentence(event).or(() -> further.apply(event)).ifPresent(sentence -> {
             before.run();
             output.print(
                     event.timeNanos(), withRealAddresses(sentence).replace('\u00a0', ' '), narrator.details(event));

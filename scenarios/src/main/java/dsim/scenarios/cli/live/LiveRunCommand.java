@@ -21,6 +21,7 @@ import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +33,8 @@ import picocli.CommandLine.Parameters;
         description = "Runs the nodes of a scenario on local sockets, with the checks of 'dsim run'.",
         mixinStandardHelpOptions = true)
 public final class LiveRunCommand implements Callable<Integer> {
+
+    private static final Pattern SETTING_OF_NETWORK = Pattern.compile("(network|nodes\\.[^.=]+\\.(up|down))[.=]");
 
     private final Console console;
 
@@ -47,10 +50,14 @@ public final class LiveRunCommand implements Callable<Integer> {
     @Mixin
     private SetOption set = new SetOption();
 
-    @Option(
-            names = "--as-planned",
-            description = "Sends the scenario's workload, and carries out its crashes, restarts and pauses.")
+    @Option(names = "--as-planned", description = "Sends the scenario's workload, and carries out its faults.")
     private boolean isAsPlanned;
+
+    @Option(
+            names = "--with-network",
+            description =
+                    "Gives datagrams the scenario's loss, latency and duplicates. A --set of the network implies this option, and so do faults of links with --as-planned.")
+    private boolean isNetworkAsked;
 
     public LiveRunCommand(Console console) {
         this.console = console;
@@ -63,14 +70,14 @@ public final class LiveRunCommand implements Callable<Integer> {
         ParseResult reading = source.valid(source.readLive(nameOrFile, overrides));
         Scenario scenario = reading.orThrow();
         Optional<Duration> atMost = options.atMost().or(() -> scenario.stop().at());
-        LivePlan plan = isAsPlanned ? asPlanned(reading) : LivePlan.of(reading);
+        LivePlan plan = isAsPlanned ? asPlanned(reading) : plan(reading);
         ImmutableList<String> unchecked = plan.checksOfFaults(scenario);
         if (!unchecked.isEmpty()) {
             ImmutableList<String> values = ImmutableList.<String>builder()
                     .addAll(set.values())
                     .add("expect=" + plan.checksWithoutFaults(scenario))
                     .build();
-            plan = LivePlan.of(source.valid(
+            plan = plan(source.valid(
                     source.readLive(nameOrFile, new Overrides(values, options.givenSeed(), console.environment()))));
         }
         LiveSession session = new LiveSession(console, options, files);
@@ -83,7 +90,15 @@ public final class LiveRunCommand implements Callable<Integer> {
                 OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()),
                 unchecked,
                 reading.setAside());
-        return session.ofUsersScenario(changes).note(ignored(scenario)).run(plan, atMost);
+        return session.ofUsersScenario(changes).note(ignored(plan, scenario)).run(plan, atMost);
+    }
+
+    private LivePlan plan(ParseResult reading) {
+        boolean needsNetwork = isNetworkAsked
+                || set.values().stream()
+                        .anyMatch(value -> SETTING_OF_NETWORK.matcher(value).lookingAt())
+                || (isAsPlanned && LivePlan.hasFaultsOfNetwork(reading.orThrow()));
+        return needsNetwork ? LivePlan.of(reading).withNetwork() : LivePlan.of(reading);
     }
 
     private LivePlan asPlanned(ParseResult reading) {
@@ -94,7 +109,7 @@ public final class LiveRunCommand implements Callable<Integer> {
                             problems, "problem", console.screen().width()));
             throw new UsageException("");
         }
-        LivePlan plan = LivePlan.of(reading).asPlanned();
+        LivePlan plan = plan(reading).asPlanned();
         WarmUp.rehearse(plan, console.algorithms(), copy -> Narration.unseen(copy, console));
         return plan;
     }
@@ -104,12 +119,17 @@ public final class LiveRunCommand implements Callable<Integer> {
                 ImmutableList.<String>builder().add("live", "run", nameOrFile);
         set.values().forEach(value -> arguments.add("--set", value));
         options.givenSeed().ifPresent(seed -> arguments.add("--seed", seed));
+        if (isNetworkAsked) {
+            arguments.add("--with-network");
+        }
         return arguments.add("--as-planned").build();
     }
 
     /** The parts of a scenario that have no effect in this run. */
-    private String ignored(Scenario scenario) {
-        return "the real network and clocks are used: 'network' and 'clock' of the scenario have no effect"
+    private String ignored(LivePlan plan, Scenario scenario) {
+        return (plan.hasNetwork()
+                        ? "datagrams pass through the scenario's network and then through real sockets, with the real clock"
+                        : "the real network and clocks are used: 'network' and 'clock' of the scenario have no effect")
                 + (!isAsPlanned && LivePlan.hasFaultsOrWorkload(scenario)
                         ? ". Its faults and its workload are left out, unless you add --as-planned"
                         : "");

@@ -34,10 +34,13 @@ import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.LiveResult;
 import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.live.LiveRunReport;
+import dsim.scenarios.live.LiveSentences;
 import dsim.scenarios.live.PeerWatch;
 import dsim.scenarios.live.Recorder;
 import dsim.scenarios.live.ScenarioChanges;
 import dsim.scenarios.live.ThisMachine;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -163,7 +166,9 @@ final class LiveSession {
                     ? Optional.of(SpaceTimeRecorder.live().narrating(run.scenario()))
                     : Optional.empty();
             diagram.ifPresent(run::listener);
-            log.ifPresent(file -> run.listener(new Narration(run.scenario(), file).listening(run.addresses())));
+            log.ifPresent(file -> run.listener(new Narration(run.scenario(), file)
+                    .listening(run.addresses())
+                    .adding(new LiveSentences(plan, observer))));
             long begun = console.clock().read();
             LiveResult result = run.carryOut(
                     atMost,
@@ -298,14 +303,24 @@ final class LiveSession {
         text.paragraph("note", note.or(observer::note).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
-        Narration narration =
-                new Narration(run.scenario(), console).listening(listening).before(progress::clear);
-        run.listener(event -> {
-            boolean willRetry =
-                    observer.retryWith().isPresent() && observer.failure().isPresent();
-            if (!willRetry && !adviser().isToldByFailure(event)) {
-                narration.on(event);
-                console.out().flush();
+        Narration narration = new Narration(run.scenario(), console)
+                .listening(listening)
+                .adding(new LiveSentences(plan, observer))
+                .before(progress::clear);
+        run.listener(new TraceSink() {
+            @Override
+            public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+                narration.onPartsOfFault(parts);
+            }
+
+            @Override
+            public void on(TraceEvent event) {
+                boolean willRetry =
+                        observer.retryWith().isPresent() && observer.failure().isPresent();
+                if (!willRetry && !adviser().isToldByFailure(event)) {
+                    narration.on(event);
+                    console.out().flush();
+                }
             }
         });
     }

@@ -18,6 +18,7 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.LiveRunReport;
+import dsim.scenarios.live.LiveSentences;
 import dsim.scenarios.live.Recording;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
@@ -96,14 +97,16 @@ public final class RecordingReplay {
             Recording recording = header(console, file);
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
-            TraceSink told = narrates
-                    ? narration
-                            .begin(scenario(console, file))
-                            .listening(Maps.filterValues(recording.addresses(), address -> address.port() != 0))
-                    : event -> {};
             Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, recording);
             LiveObserver observer =
                     command.flatMap(mode -> mode.observer(console)).orElse(event -> {});
+            TraceSink told = narrates
+                    ? narration
+                            .begin(scenario(console, file))
+                            .adding(new LiveSentences(recording.plan(), observer))
+                            .listening(Maps.filterValues(recording.addresses(), address -> address.port() != 0))
+                    : event -> {};
+
             LiveReplayRun replay = run(console, file, drawn, observer, told, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             Optional<Divergence> divergence = divergence(replay);

@@ -81,4 +81,9 @@ final class VirtualHost implements HostControl<Object> {
     public Duration longestDelay() {
         return Duration.ZERO;
     }
+
+    @Override
+    public void afterStarts(Runnable task) {
+        at(0, task);
+    }
 }

@@ -1,0 +1,47 @@
+package dsim.scenarios.live;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.model.ClockPlan;
+import dsim.scenarios.model.Scenario;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/** Finds the parts of a scenario that a live run has not applied, for the line "Not tested" and the JSON field {@code notApplied}. */
+final class NotApplied {
+
+    private NotApplied() {}
+
+    /** A phrase for each such part, by the part's key in scenarios. */
+    static ImmutableMap<String, String> in(LivePlan plan, Scenario scenario) {
+        ImmutableMap.Builder<String, String> parts = ImmutableMap.builder();
+        if (!plan.hasNetwork() && !scenario.groups().stream().allMatch(LivePlan::usesTcp)) {
+            parts.put("network", "the scenario's network (add --with-network)");
+        } else if (scenario.groups().stream().anyMatch(LivePlan::usesTcp)) {
+            parts.put("network", "the scenario's network on TCP");
+        }
+        if (scenario.groups().stream().anyMatch(group -> !isExact(group.clock()))) {
+            parts.put("clock", "the scenario's clocks");
+        }
+        if (!plan.isAsPlanned()) {
+            if (!scenario.faults().entries().isEmpty()) {
+                parts.put("faults", "the faults");
+            }
+            scenario.chaos().ifPresent(any -> parts.put("chaos", "the random faults"));
+            if (!scenario.workload().isEmpty()) {
+                parts.put("workload", "the workload");
+            }
+        }
+        return parts.buildOrThrow();
+    }
+
+    private static boolean isExact(ClockPlan clock) {
+        return Stream.of(
+                                clock.offset().low(),
+                                clock.offset().high(),
+                                clock.noise().high())
+                        .allMatch(Duration::isZero)
+                && clock.driftPpb().low() == 0
+                && clock.driftPpb().high() == 0
+                && clock.year().isEmpty();
+    }
+}
