@@ -17,6 +17,8 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Tolerance;
+import dsim.algorithm.advice.ServerLog;
+import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -50,7 +52,11 @@ public final class Clocks implements AlgorithmProvider {
                         mode -> mode.port(config -> CLOCK_PORT)
                                 .byDefault("unasked-after", "200ms")
                                 .options(LiveClock.Format.class)
-                                .scenario(LiveClock.Format::server))
+                                .scenario(LiveClock.Format::server)
+                                .observer(request -> new ServerLog<>(
+                                        TraceEvent.Kind.SEND,
+                                        CristianMessage.TimeReply.class,
+                                        reply -> "gets the time " + reply.clock())))
                 .build();
     }
 

@@ -22,6 +22,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tolerance;
 import dsim.algorithm.Tool;
+import dsim.algorithm.advice.ServerLog;
 import dsim.algorithms.torrent.client.TorrentClient;
 import dsim.algorithms.torrent.client.TorrentMake;
 import dsim.algorithms.torrent.metrics.Distribution;
@@ -35,6 +36,7 @@ import dsim.algorithms.torrent.metrics.TransferAppearances;
 import dsim.algorithms.torrent.metrics.UploadLimits;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
+import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
 import dsim.algorithms.torrent.server.FileTransfer;
 import dsim.algorithms.torrent.study.DistributionStudy;
@@ -43,6 +45,7 @@ import dsim.algorithms.torrent.swarm.SwarmPeer;
 import dsim.algorithms.torrent.swarm.Tracker;
 import dsim.algorithms.torrent.swarm.TrackerConfig;
 import dsim.algorithms.torrent.wire.TorrentTransport;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,7 +88,10 @@ public final class BitTorrent implements AlgorithmProvider {
                 .serve(
                         "tracker",
                         "runs a BitTorrent tracker",
-                        mode -> mode.port(config -> 6969).byDefault("keep-for", "15min"))
+                        mode -> mode.port(config -> 6969)
+                                .byDefault("keep-for", "15min")
+                                .observer(request -> new ServerLog<>(
+                                        TraceEvent.Kind.DELIVER, TrackerMessage.class, BitTorrent::requestInWords)))
                 .build();
     }
 
@@ -187,5 +193,13 @@ public final class BitTorrent implements AlgorithmProvider {
                 .metric(DOWNLOADS.metric(
                         "downloads.completed", COUNT, "nodes that have received the file", Downloads::completed))
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
+    }
+
+    private static String requestInWords(TrackerMessage request) {
+        if (request instanceof TrackerMessage.Announce announce) {
+            return (announce.event() == TrackerMessage.Announce.Event.STOPPED ? "withdraws" : "announces")
+                    + " a peer at port " + announce.port() + " that lacks " + Numbers.counted(announce.left(), "byte");
+        }
+        return request instanceof TrackerMessage.Scrape ? "asks for the sizes of swarms" : "sends an invalid request";
     }
 }

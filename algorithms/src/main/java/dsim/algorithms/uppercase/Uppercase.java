@@ -13,11 +13,13 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
 import dsim.algorithm.Tolerance;
+import dsim.algorithm.advice.ServerLog;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
 import java.time.Duration;
 
 /** {@code run: uppercase-server} and {@code run: uppercase-client}. */
@@ -78,7 +80,12 @@ public final class Uppercase implements AlgorithmProvider {
                 .transport(config -> config.transport().transport())
                 .server()
                 .narrator(SENTENCES)
-                .serve("uppercase", "Answers each text in capitals", mode -> mode.port(config -> PORT))
+                .serve(
+                        "uppercase",
+                        "Answers each text in capitals",
+                        mode -> mode.port(config -> PORT)
+                                .observer(request -> new ServerLog<>(
+                                        TraceEvent.Kind.DELIVER, Text.class, text -> "sends: " + text.text())))
                 .build();
     }
 

@@ -28,7 +28,7 @@ public final class Lab {
                 // A seed keeps its list in memory only.
                 .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .revision(2, JSON_CORRECTION)
-                .transport(config -> self -> new LabCodec(config.dialect(), self))
+                .transport(config -> self -> new LabCodec(config.dialect(), self, config.lowersDegrees()))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .server()
                 .appearances(GossipAppearances::new)
@@ -37,6 +37,7 @@ public final class Lab {
                         "gossip-seed",
                         "runs a seed of a gossip network, also for published programs",
                         mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}")
+                                .byDefault("lowers-degrees", "true")
                                 .observer(request ->
                                         new LiveSeed(request.config().seeds().orElse(ImmutableList.of()))))
                 .build();

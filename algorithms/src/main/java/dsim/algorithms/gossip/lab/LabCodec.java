@@ -50,6 +50,7 @@ final class LabCodec implements Codec<LabMessage> {
     private static final Pattern JSON_BEGINNING = Pattern.compile("\\{\\s*+(?:\"|\\z)");
 
     private final Address self;
+    private final boolean readsReporter;
     private Dialect dialect;
     private Optional<Boolean> hasLengths = Optional.empty();
     private boolean isListExpected;
@@ -60,6 +61,17 @@ final class LabCodec implements Codec<LabMessage> {
      * @param dialect tried first
      */
     LabCodec(Dialect dialect, Address self) {
+        this(dialect, self, false);
+    }
+
+    /**
+     * A codec for a new connection of a seed.
+     *
+     * @param readsReporter whether a report of a death is first read in {@link Dialect#DEGREES}. The other dialects accept the same text,
+     *     but ignore the port that identifies the reporter.
+     */
+    LabCodec(Dialect dialect, Address self, boolean readsReporter) {
+        this.readsReporter = readsReporter;
         this.dialect = dialect;
         this.self = self;
     }
@@ -179,9 +191,12 @@ final class LabCodec implements Codec<LabMessage> {
     }
 
     private Optional<LabMessage> read(String text, String flaw) {
-        return dialects()
+        Optional<LabMessage> message = dialects()
                 .flatMap(each -> each.texts().read(new Form(each, flaw), text).stream())
                 .findFirst();
+        return message.filter(found -> readsReporter && found instanceof LabMessage.DeadNode)
+                .flatMap(any -> Dialect.DEGREES.texts().read(new Form(Dialect.DEGREES, flaw), text))
+                .or(() -> message);
     }
 
     private LabMessage unknown(String text) {

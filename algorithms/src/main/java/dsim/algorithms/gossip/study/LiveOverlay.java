@@ -131,7 +131,16 @@ final class LiveOverlay implements LiveObserver {
             return Answer.of(
                     "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers with --dialect degrees.");
         }
-        return Answer.of("The seeds know the degrees of " + Numbers.counted(degrees.size(), "peer") + ".");
+        return Answer.of(
+                "The seeds know the degrees of " + Numbers.counted(degrees.size(), "peer") + ".",
+                degreeSum() % 2 == 0
+                        ? ""
+                        : "These degrees are inconsistent: they add up to " + degreeSum()
+                                + ", but each link has two ends. A seed has missed a link or a death, so do not trust alpha. If peers have just joined or died, measure again.");
+    }
+
+    private long degreeSum() {
+        return degrees.values().stream().mapToLong(Integer::longValue).sum();
     }
 
     private List<Command> remedies(Invocation call) {
@@ -152,6 +161,7 @@ final class LiveOverlay implements LiveObserver {
             return Status.UNREACHABLE;
         }
         return study.map(PowerLawStudy::finding).orElse(Finding.NOT_ENOUGH_DATA) == Finding.POWER_LAW
+                        && degreeSum() % 2 == 0
                 ? Status.PASS
                 : Status.INCONCLUSIVE;
     }
@@ -170,9 +180,7 @@ final class LiveOverlay implements LiveObserver {
                 .add(new Fact("seeds", "seeds", listsWithDegrees + " of " + seeds.size() + " sent degrees"))
                 .add(new Fact("hasReceived", "", lists > 0))
                 .add(Facts.fact("peers", degrees.size()))
-                .add(Facts.fact(
-                        "links",
-                        degrees.values().stream().mapToLong(Integer::longValue).sum() / 2));
+                .add(Facts.fact("links", degreeSum() / 2));
         study.ifPresent(found -> facts.add(new Fact(
                 "alpha",
                 "alpha",

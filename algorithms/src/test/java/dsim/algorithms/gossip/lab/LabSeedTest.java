@@ -39,7 +39,8 @@ class LabSeedTest {
                     "seed",
                     new LabSeed.Config(
                             Dialect.HANDOUT,
-                            Optional.of(ImmutableList.of(LOWER, at(5002), SELF, HIGHER.get(0), HIGHER.get(1)))),
+                            Optional.of(ImmutableList.of(LOWER, at(5002), SELF, HIGHER.get(0), HIGHER.get(1))),
+                            false),
                     ImmutableMap.of("seed", ImmutableList.of(SELF)),
                     ImmutableMap.of()),
             context);
