@@ -162,6 +162,15 @@ public record PowerLawStudy(
                         plan.seed(),
                         plan.threads(),
                         afterEachSample));
+        return of(tally, fit, bootstrap);
+    }
+
+    /**
+     * Completes the study of a fit, on the calling thread.
+     *
+     * @throws IllegalArgumentException if a comparison does not converge
+     */
+    public static PowerLawStudy of(Tally tally, PowerLawFit fit, Optional<Bootstrap> bootstrap) {
         double smallest = tally.value(tally.indexOf(Double.MIN_VALUE));
         return new PowerLawStudy(
                 fit,
@@ -169,7 +178,8 @@ public record PowerLawStudy(
                 bootstrap,
                 Alternatives.of(tally, fit.law()),
                 Alternatives.of(
-                        tally, PowerLawFit.from(plan.scale(), tally, smallest).law()));
+                        tally,
+                        PowerLawFit.from(fit.law().scale(), tally, smallest).law()));
     }
 
     /** The finding: the first objection that applies, in the order of the enum; otherwise a power law. */

@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,7 +200,7 @@ class AlphaCommandTest {
 
     @Test
     void tabulatesEachSizeInTheShortAnswer() {
-        String[] study = {"--rules", "uniform", "--sizes", "8,30,70", "--seeds", "1..2", "--bootstrap", "0"};
+        String[] study = {"--rules", "uniform", "--sizes", "12,30,70", "--seeds", "1..2", "--bootstrap", "0"};
 
         String row = measure(join(study, "--brief"))
                 .out()
@@ -211,7 +213,7 @@ class AlphaCommandTest {
                 json(study)
                         .get("overlays")
                         .valueStream()
-                        .mapToDouble(fit -> fit.get("alpha").asDouble())
+                        .mapToDouble(fit -> fit.get("alphaMedian").asDouble())
                         .toArray(),
                 Pattern.compile("[0-9.]+")
                         .matcher(row)
@@ -227,6 +229,57 @@ class AlphaCommandTest {
 
         assertEquals(
                 measure(join(study, "--csv", "out.csv")).out(), measure(study).out());
+    }
+
+    @Test
+    @Tag("proof")
+    void settlesWithMoreSeeds() {
+        String[] study = {"--sizes", "4,10,21,30,100,1001", "--bootstrap", "0", "--seeds"};
+        JsonNode few = json(join(study, "1..30")).get("overlays");
+        JsonNode many = json(join(study, "1..300")).get("overlays");
+
+        for (int i = 0; i < few.size(); i++) {
+            JsonNode row = few.get(i);
+            boolean makesSense =
+                    row.get("peers").asInt() >= 10 && row.get("rule").asString().matches("uniform|pref.*");
+            assertEquals(makesSense, row.get("alphaMedian").isNumber(), row.toString());
+            assertEquals(makesSense, many.get(i).get("alphaMedian").isNumber(), row.toString());
+            if (makesSense) {
+                assertEquals(
+                        many.get(i).get("alphaMedian").asDouble(),
+                        row.get("alphaMedian").asDouble(),
+                        row.get("alphaSpread").asDouble(),
+                        row.toString());
+            }
+        }
+    }
+
+    @Test
+    void quotesTheMedianOfTheSingleOverlays() {
+        String[] study = {"--rules", "uniform", "--sizes", "21", "--bootstrap", "0", "--seeds"};
+        double[] single = IntStream.rangeClosed(1, 5)
+                .mapToDouble(seed -> json(join(study, seed + ".." + seed))
+                        .at("/overlays/0/alpha")
+                        .asDouble())
+                .sorted()
+                .toArray();
+
+        JsonNode all = json(join(study, "1..5")).at("/overlays/0");
+
+        assertEquals(single[2], all.get("alphaMedian").asDouble(), 1e-9);
+        assertEquals(
+                Math.max(single[2] - single[1], single[3] - single[2]),
+                all.get("alphaSpread").asDouble(),
+                1e-9);
+    }
+
+    @Test
+    void keepsTheNamesWholeBesideSixSizes() {
+        String text = measure("--sizes", "10,12,14,21,1001,1002", "--seeds", "1..2", "--bootstrap", "0", "--brief")
+                .out()
+                .replace('\u00a0', ' ');
+
+        assertTrue(text.contains("  preferential, a = -1  ") && text.contains("  top-half-exclusive *  "), text);
     }
 
     @Test

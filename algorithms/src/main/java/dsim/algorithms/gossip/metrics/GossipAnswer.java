@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The result of a gossip run in words. */
@@ -150,10 +151,14 @@ public final class GossipAnswer {
         }
         PowerLawFit fit = PowerLawFit.of(Scale.DISCRETE, tally);
         Bootstrap test = Bootstrap.of(tally, fit, samples, Seed.of(1));
-        String meaning = fit.tail() < PowerLawStudy.TAIL_MIN
-                ? ", but it covers only " + Numbers.counted(fit.tail(), "peer") + ", too few to show a power law."
-                : ", so the test " + (test.p() < Bootstrap.REJECTED_BELOW ? "rejects" : "does not reject")
-                        + " a power law.";
+        String meaning = switch (PowerLawStudy.of(tally, fit, Optional.of(test)).finding()) {
+            case NOT_ENOUGH_DATA ->
+                ", but it covers only " + Numbers.counted(fit.tail(), "peer") + ", too few to show a power law.";
+            case REJECTED -> ", so the test rejects a power law.";
+            case UNDECIDED -> ", but another law explains the tail at least as well as a power law.";
+            case POWER_LAW -> ", and the tail passes the test for a power law.";
+            case UNTESTED -> throw new AssertionError("the fit was tested");
+        };
         return "The discrete fit gives α\u00a0=\u00a0" + Numbers.fixed(fit.alpha(), 2) + " with "
                 + PValue.text(test.p(), test.samples()).replace(' ', '\u00a0') + meaning;
     }

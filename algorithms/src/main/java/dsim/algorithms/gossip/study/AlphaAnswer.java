@@ -14,20 +14,30 @@ import dsim.document.Value;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
+import dsim.reports.wording.Fold;
 import dsim.reports.wording.PValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The answer of {@code measure alpha}: whether the claim of a lab holds, which rules build a power law, and their exponents. */
 final class AlphaAnswer {
+
+    private static final String TITLE = "Median α ± spread of single overlays, by the discrete fit";
+
+    /** With more sizes, 80 columns have no room for the reason of a finding. */
+    private static final int SIZES_BESIDE_REASON = 5;
+
+    /** A row of the table by size. A rule's spreads have a row below its medians, so that many sizes fit. */
+    private record Row(AttachmentTheory rule, boolean isSpread) {}
 
     private AlphaAnswer() {}
 
     static Answer of(AlphaReport report) {
         List<String> found =
                 Lists.transform(report.powerLaws(), fit -> powerLaw(fit) + rejection(report.largest(fit.theory())));
-        Table table = report.sizes().size() == 1 ? ofOneSize(report) : bySize(report);
+        Table table = table(report, Fold.NEVER);
         List<String> sentences = new ArrayList<>();
         AlphaClaim.conclusion(report).ifPresent(sentences::add);
         sentences.addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found);
@@ -36,11 +46,13 @@ final class AlphaAnswer {
         return new Answer(ImmutableList.copyOf(sentences), ImmutableList.of(table)).leadingWith(conclusions);
     }
 
-    private static Table ofOneSize(AlphaReport report) {
-        return Table.of(
-                        "",
-                        "α by the discrete fit, with its 95 % interval and p-value" + footnote(report),
-                        Lists.transform(report.rules(), report::largest))
+    /** The exponents to quote, by rule and size. */
+    static Table table(AlphaReport report, String key) {
+        return report.sizes().size() == 1 ? ofOneSize(report, key) : bySize(report, key);
+    }
+
+    private static Table ofOneSize(AlphaReport report, String key) {
+        return Table.of(key, TITLE + footnote(report), Lists.transform(report.rules(), report::largest))
                 .words("", "rule", AlphaAnswer::markedRule)
                 .numbers("", "peers", DegreeFit::n)
                 .numbers("", "α", AlphaAnswer::estimate)
@@ -61,34 +73,52 @@ final class AlphaAnswer {
     }
 
     private static String markedRule(DegreeFit largest) {
-        return largest.theory().title() + (largest.isEven() ? " *" : "");
+        return (largest.theory().title() + (largest.isEven() ? " *" : "")).replace(' ', '\u00a0');
     }
 
-    private static Table bySize(AlphaReport report) {
-        String title = "α by the discrete fit, in parentheses for small samples" + footnote(report);
-        Table.Columns<AttachmentTheory> table =
-                Table.of("", title, report.rules()).words("", "rule", rule -> markedRule(report.largest(rule)));
+    private static Table bySize(AlphaReport report, String key) {
+        List<Row> rows = new ArrayList<>();
+        for (AttachmentTheory rule : report.rules()) {
+            rows.add(new Row(rule, false));
+            if (report.of(rule).stream().anyMatch(fit -> spread(fit).isPresent())) {
+                rows.add(new Row(rule, true));
+            }
+        }
+        Table.Columns<Row> table = Table.of(key, TITLE + footnote(report), rows)
+                .leading(1)
+                .words("", "rule", row -> row.isSpread() ? "" : markedRule(report.largest(row.rule())));
         for (int n : report.sizes()) {
             table.numbers(
                     "",
                     (n == report.sizes().first() ? "N\u00a0=\u00a0" : "") + Numbers.grouped(n),
-                    rule -> report.of(rule).stream()
-                            .filter(fit -> fit.n() == n)
-                            .findFirst()
-                            .flatMap(fit -> report.largest(rule).isEven() ? usualAlpha(fit) : discreteAlpha(fit)));
+                    row -> cell(report, row, n));
         }
-        return table.words("", "last N: power law?", rule -> finding(report.largest(rule)))
+        boolean hasRoom = report.sizes().size() <= SIZES_BESIDE_REASON;
+        Function<DegreeFit, String> finding = hasRoom ? AlphaAnswer::finding : AlphaReport::verdict;
+        return table.words(
+                        "",
+                        hasRoom ? "last N: power law?" : "power law?",
+                        row -> row.isSpread() ? "" : finding.apply(report.largest(row.rule())))
                 .build();
+    }
+
+    private static Optional<String> cell(AlphaReport report, Row row, int n) {
+        Optional<DegreeFit> fit =
+                report.of(row.rule()).stream().filter(each -> each.n() == n).findFirst();
+        if (row.isSpread()) {
+            return Optional.of(fit.flatMap(AlphaAnswer::spread).orElse(""));
+        }
+        return report.largest(row.rule()).isEven()
+                ? fit.flatMap(AlphaAnswer::usualAlpha)
+                : fit.flatMap(DegreeFit::alpha).map(alpha -> Numbers.fixed(alpha.median(), 2));
     }
 
     private static Optional<String> usualAlpha(DegreeFit fit) {
         return fit.usualAlpha().map(alpha -> Numbers.fixed(alpha, 2));
     }
 
-    private static Optional<String> discreteAlpha(DegreeFit fit) {
-        return fit.study()
-                .map(study -> Numbers.fixed(study.fit().alpha(), 2))
-                .map(alpha -> fit.isLargeEnough() ? alpha : "(" + alpha + ")");
+    private static Optional<String> spread(DegreeFit fit) {
+        return fit.alpha().flatMap(MedianAlpha::spread).map(half -> "±" + Numbers.fixed(half, 2));
     }
 
     /** The remarks that only the whole report shows. */
@@ -107,22 +137,24 @@ final class AlphaAnswer {
                                 : " with a\u00a0=\u00a0" + Numbers.exact(rule.attractiveness()))
                 : "The rule " + fit.theory().title();
         return name + " builds a power law, with α\u00a0=\u00a0"
-                + Numbers.fixed(fit.study().orElseThrow().fit().alpha(), 2) + " for " + Numbers.grouped(fit.n())
+                + fit.alpha().orElseThrow().text() + " for " + Numbers.grouped(fit.n())
                 + " peers ("
-                + interval(fit)
-                        .map(ends -> ("95 % CI " + ends).replace(' ', '\u00a0') + ", ")
-                        .orElse("")
                 + fit.study()
                         .flatMap(PowerLawStudy::bootstrap)
                         .map(test -> PValue.text(test.p(), test.samples()))
                         .orElseThrow()
                         .replace(' ', '\u00a0')
+                + " with " + Numbers.counted(fit.overlays(), "seed")
+                + (fit.theory().exponent().isPresent() ? "; more seeds can show that it is only approximate" : "")
                 + ").";
     }
 
     /** A further sentence if the test rejects the largest overlay of a rule, so that a smaller one does not stand for all sizes. */
     private static String rejection(DegreeFit largest) {
-        return isRejected(largest) ? " With " + Numbers.grouped(largest.n()) + " peers, the test rejects it." : "";
+        return isRejected(largest)
+                ? " With " + Numbers.grouped(largest.n()) + " peers and " + Numbers.counted(largest.overlays(), "seed")
+                        + ", the test rejects it."
+                : "";
     }
 
     private static boolean isRejected(DegreeFit fit) {
@@ -151,6 +183,14 @@ final class AlphaAnswer {
                 .anyMatch(study -> study.finding() == Finding.UNTESTED)) {
             return "A test for a power law needs --bootstrap.";
         }
+        Optional<DegreeFit> approximate = report.rules().stream()
+                .map(report::largest)
+                .filter(fit -> fit.n() >= AlphaStudy.PROTOCOL_MAX && isInTheoryOnly(fit))
+                .findFirst();
+        if (approximate.isPresent()) {
+            return "Preferential attachment builds only an approximate power law: with "
+                    + Numbers.counted(approximate.get().overlays(), "seed") + ", the test rejects an exact one.";
+        }
         boolean isTooSmall = report.sizes().last() < AlphaStudy.PROTOCOL_MAX
                 && report.rules().stream().anyMatch(rule -> rule.exponent().isPresent());
         return "No overlay clearly follows a power law"
@@ -158,17 +198,7 @@ final class AlphaAnswer {
     }
 
     private static Optional<String> estimate(DegreeFit fit) {
-        String ends = interval(fit)
-                .filter(any -> fit.isLargeEnough())
-                .map(both -> " (" + both + ")")
-                .orElse("");
-        return fit.isEven() ? usualAlpha(fit) : discreteAlpha(fit).map(alpha -> alpha + ends);
-    }
-
-    private static Optional<String> interval(DegreeFit fit) {
-        return fit.study()
-                .flatMap(PowerLawStudy::interval)
-                .map(ends -> Numbers.fixed(ends.low(), 2) + " to " + Numbers.fixed(ends.high(), 2));
+        return fit.isEven() ? usualAlpha(fit) : fit.alpha().map(MedianAlpha::text);
     }
 
     private static String theory(DegreeFit fit) {

@@ -11,7 +11,6 @@ import dsim.document.Series;
 import dsim.reports.chart.TailCharts;
 import dsim.reports.stats.DegreeLaw;
 import dsim.reports.stats.PowerLawStudy;
-import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
 import java.util.List;
@@ -22,12 +21,15 @@ import java.util.stream.IntStream;
 /** The charts of {@code measure alpha}. */
 final class AlphaCharts {
 
+    private static final String MEDIANS =
+            "A mark is the median of the discrete fits of single overlays, and its bar covers at least their middle half.";
+
     private AlphaCharts() {}
 
     /** The chart that tests the claim, and then the degrees of its rules with their fits. */
     static ImmutableList<Chart> leading(AlphaReport report) {
         return ImmutableList.<Chart>builder()
-                .add(usualFits(report))
+                .add(besideClaim(report))
                 .addAll(fittedDegrees(report))
                 .build();
     }
@@ -41,7 +43,8 @@ final class AlphaCharts {
                 .filter(fit -> fit.study().isPresent())
                 .map(fit -> TailCharts.survival(
                         "",
-                        "Degrees of " + Numbers.grouped(fit.n()) + " peers: "
+                        "Degrees of " + Numbers.grouped(fit.n()) + " peers"
+                                + (fit.overlays() > 1 ? ", " + fit.overlays() + " overlays pooled: " : ": ")
                                 + fit.theory().title()
                                 + (fit.isEven() ? " (no power law, so the fit means nothing)" : ""),
                         "degree x",
@@ -50,22 +53,12 @@ final class AlphaCharts {
                 .collect(toImmutableList());
     }
 
-    /** The usual fit of the main rules against the number of peers, beside the claim. */
-    private static Chart usualFits(AlphaReport report) {
-        Chart.Builder chart = Chart.titled(
-                "",
-                "The exponent α of the degrees, by the usual fit (Python's powerlaw.Fit)",
-                Axis.log("number of peers N"),
-                Axis.log("α"));
+    /** The exponents of the main rules against the number of peers, beside the claim. */
+    private static Chart besideClaim(AlphaReport report) {
+        Chart.Builder chart =
+                Chart.titled("", "The exponent α of the degrees", Axis.log("number of peers N"), Axis.log("α"));
         for (AttachmentTheory rule : report.mainRules()) {
-            List<DegreeFit> fitted = report.of(rule).stream()
-                    .filter(fit -> fit.usualAlphas(Scale.CONTINUOUS).count() > 0)
-                    .toList();
-            double[] alphas = fitted.stream()
-                    .mapToDouble(fit -> fit.usualAlphas(Scale.CONTINUOUS).mean())
-                    .toArray();
-            chart.with(Series.estimates(
-                    rule.title(), fitted.stream().mapToDouble(DegreeFit::n).toArray(), alphas, alphas, alphas));
+            chart.with(report.largest(rule).isEven() ? usualFits(report, rule) : medians(report, rule));
         }
         if (report.topHalf().isPresent()) {
             AlphaClaim.series(report.sizes().last())
@@ -73,12 +66,40 @@ final class AlphaCharts {
                             chart.with(claim.withColour(report.mainRules().size())));
         }
         return chart.caption(
-                        "Each measured mark is the mean over the overlays of one size. A fit always gives some α, even if the degrees follow no power law."
-                                + " The discrete fit, which the test for a power law uses, gives other values than this fit.")
+                        MEDIANS
+                                + " Evenly spread degrees get the usual fit (Python's powerlaw.Fit), as in the claim. A fit always gives some α, even if the degrees follow no power law.")
                 .build();
     }
 
-    /** The discrete fits of the rules that lead to a power law; for programs also with the claim as a band. */
+    private static Series usualFits(AlphaReport report, AttachmentTheory rule) {
+        List<DegreeFit> fitted = report.of(rule).stream()
+                .filter(fit -> fit.usualAlpha().isPresent())
+                .toList();
+        double[] alphas = fitted.stream()
+                .mapToDouble(fit -> fit.usualAlpha().orElseThrow())
+                .toArray();
+        return Series.estimates(
+                rule.title() + ", usual fit",
+                fitted.stream().mapToDouble(DegreeFit::n).toArray(),
+                alphas,
+                alphas,
+                alphas);
+    }
+
+    private static Series medians(AlphaReport report, AttachmentTheory rule) {
+        List<DegreeFit> fitted =
+                report.of(rule).stream().filter(fit -> fit.alpha().isPresent()).toList();
+        List<MedianAlpha> alphas =
+                fitted.stream().map(fit -> fit.alpha().orElseThrow()).toList();
+        return Series.estimates(
+                rule.title(),
+                fitted.stream().mapToDouble(DegreeFit::n).toArray(),
+                alphas.stream().mapToDouble(MedianAlpha::median).toArray(),
+                alphas.stream().mapToDouble(MedianAlpha::low).toArray(),
+                alphas.stream().mapToDouble(MedianAlpha::high).toArray());
+    }
+
+    /** The medians of the rules that lead to a power law. Programs get the pooled fits, with the claim as a band. */
     static ImmutableList<Section> againstSize(AlphaReport report) {
         if (report.rules().stream().noneMatch(rule -> rule.exponent().isPresent())) {
             return ImmutableList.of();
@@ -88,11 +109,12 @@ final class AlphaCharts {
                 new double[] {4, 20, 30, StrictMath.max(31, report.sizes().last())},
                 new double[] {4.75, 2.95, 2, 2},
                 new double[] {4.85, 3.05, 3, 3});
-        Chart.Builder forPrograms = discreteFits(report, bySize("alpha", "").with(claim));
+        Chart.Builder forPrograms = pooledFits(report, bySize("alpha", "").with(claim));
         Chart.Builder forPeople =
-                discreteFits(report, bySize("", "α by the discrete fit, where theory has a power law"));
+                bySize("", "Median α, where theory has a power law").caption(MEDIANS);
         double[] sizes = report.fits().stream()
-                .filter(fit -> fit.theory().exponent().isPresent() && hasExponent(fit))
+                .filter(fit ->
+                        fit.theory().exponent().isPresent() && fit.alpha().isPresent())
                 .mapToDouble(DegreeFit::n)
                 .distinct()
                 .sorted()
@@ -101,6 +123,7 @@ final class AlphaCharts {
             rule.exponent().ifPresent(theory -> {
                 String name = "theory, " + rule.title();
                 forPrograms.level(theory, name);
+                forPeople.with(medians(report, rule).withColour(report.colour(rule)));
                 forPeople.with(Series.line(
                                 name,
                                 sizes,
@@ -117,7 +140,7 @@ final class AlphaCharts {
         return Chart.titled(key, title, Axis.log("number of peers N"), Axis.linear("α"));
     }
 
-    private static Chart.Builder discreteFits(AlphaReport report, Chart.Builder chart) {
+    private static Chart.Builder pooledFits(AlphaReport report, Chart.Builder chart) {
         for (AttachmentTheory rule : report.rules()) {
             ImmutableList<DegreeFit> own =
                     report.of(rule).stream().filter(AlphaCharts::hasExponent).collect(toImmutableList());

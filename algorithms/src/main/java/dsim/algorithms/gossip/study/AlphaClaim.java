@@ -12,7 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The parts of what a published lab program claims about α for the rule top-half. */
@@ -34,8 +33,8 @@ enum AlphaClaim {
         this.claimed = claimed;
     }
 
-    /** The α of one rule by one of the two fits, for each part of the claim that was tested. */
-    private record Result(AttachmentTheory rule, String fit, ImmutableMap<AlphaClaim, Double> alphas) {
+    /** The α of one rule by the usual fit, for each part of the claim that was tested. */
+    private record Result(AttachmentTheory rule, ImmutableMap<AlphaClaim, Double> alphas) {
 
         /** The sum of the differences from the claim. */
         double distance() {
@@ -89,7 +88,7 @@ enum AlphaClaim {
                     + " is not confirmed.";
         }
         return "In these overlays, " + MAIN_PART
-                + (LARGE.claimed.contains(fit.study().get().fit().alpha()) ? " holds." : " does not hold.");
+                + (LARGE.claimed.contains(fit.alpha().orElseThrow().median()) ? " holds." : " does not hold.");
     }
 
     /** Quotes the claim, and gives the measured exponents beside it. Empty if top-half was not measured. */
@@ -119,42 +118,29 @@ enum AlphaClaim {
         return tested;
     }
 
-    /** Names the rule and the fit that come nearest to the claim. Empty if no part of the claim was tested. */
+    /** Names the rule that comes nearest to the claim. Empty if no part of the claim was tested. */
     static Optional<String> nearest(AlphaReport report) {
         Map<AlphaClaim, Integer> tested = testedSizes(report);
         List<Result> results = new ArrayList<>();
         for (AttachmentTheory rule : report.rules()) {
-            result(report, rule, "usual", tested, DegreeFit::usualAlpha).ifPresent(results::add);
-            result(
-                            report,
-                            rule,
-                            "discrete",
-                            tested,
-                            fit -> fit.study().map(study -> study.fit().alpha()))
-                    .ifPresent(results::add);
+            result(report, rule, tested).ifPresent(results::add);
         }
         return results.stream()
                 .filter(result -> !result.alphas.isEmpty())
                 .min(Comparator.comparingDouble(Result::distance))
-                .map(result -> "The rule that comes nearest to the claim is " + result.rule.title() + ", with the "
-                        + result.fit + " fit: " + result.numbers() + ".");
+                .map(result -> "The rule that comes nearest to the claim is " + result.rule.title()
+                        + ", with the usual fit: " + result.numbers() + ".");
     }
 
     /** Tests the claim for one rule; empty unless the rule has a fit at each size. */
-    private static Optional<Result> result(
-            AlphaReport report,
-            AttachmentTheory rule,
-            String name,
-            Map<AlphaClaim, Integer> tested,
-            Function<DegreeFit, Optional<Double>> alpha) {
+    private static Optional<Result> result(AlphaReport report, AttachmentTheory rule, Map<AlphaClaim, Integer> tested) {
         Map<AlphaClaim, Double> alphas = new EnumMap<>(AlphaClaim.class);
         tested.forEach((part, n) -> report.of(rule).stream()
                 .filter(fit -> fit.n() == n)
                 .findFirst()
-                .flatMap(alpha)
+                .flatMap(DegreeFit::usualAlpha)
                 .ifPresent(value -> alphas.put(part, value)));
-        return Optional.of(new Result(rule, name, ImmutableMap.copyOf(alphas)))
-                .filter(any -> alphas.size() == tested.size());
+        return Optional.of(new Result(rule, ImmutableMap.copyOf(alphas))).filter(any -> alphas.size() == tested.size());
     }
 
     private static String list(List<String> items) {

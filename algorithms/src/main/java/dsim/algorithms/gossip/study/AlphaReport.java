@@ -117,7 +117,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return table.build();
     }
 
-    private static String verdict(DegreeFit fit) {
+    static String verdict(DegreeFit fit) {
         if (fit.study().isEmpty() || fit.isEven()) {
             return "no";
         }
@@ -210,12 +210,12 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     private Table quality() {
         return Table.of(
                         "",
-                        "Discrete fits, with 95 % interval (LR: Vuong's z, positive for the power law)",
+                        "The fits that are tested, of all overlays together (LR: Vuong's z, positive for the power law)",
                         Iterables.filter(fits, DegreeFit::isLargeEnough))
                 .leading(2)
                 .words("", "rule", fit -> fit.theory().title())
                 .numbers("", "N", DegreeFit::n)
-                .numbers("", "α", AlphaReport::exponent)
+                .numbers("", "pooled α", AlphaReport::exponent)
                 .numbers("", "x_min", number(study -> study.fit().xMin(), 0))
                 .numbers("", "n_tail", number(study -> study.fit().tail(), 0))
                 .numbers("", "D", number(study -> study.fit().distance(), 3))
@@ -239,7 +239,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return Table.of("overlays", "Overlays", fits)
                 .words("rule", "rule", fit -> fit.theory().title())
                 .numbers("peers", "N", DegreeFit::n)
-                .numbers("overlays", "overlays", fit -> fit.degrees().length() / fit.n())
+                .numbers("overlays", "overlays", DegreeFit::overlays)
                 .words("builtBy", "built by", fit -> fit.isByProtocol() ? "protocol" : "rule")
                 .numbers(
                         "edges",
@@ -277,6 +277,11 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                 .numbers("alphaUsual", "usual alpha", fit -> usualMean(fit, Scale.CONTINUOUS))
                 .numbers("alphaUsualDeviation", "usual alpha deviation", AlphaReport::usualDeviation)
                 .numbers("alphaUsualDiscrete", "usual discrete alpha", fit -> usualMean(fit, Scale.DISCRETE))
+                .numbers("alphaMedian", "median alpha", fit -> fit.alpha().map(alpha -> Value.of(alpha.median(), 4)))
+                .numbers(
+                        "alphaSpread",
+                        "alpha spread",
+                        fit -> fit.alpha().flatMap(MedianAlpha::spread).map(half -> Value.of(half, 4)))
                 .build();
     }
 
@@ -301,7 +306,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this)).add(Fold.MARK);
-        sections.addAll(AlphaCharts.againstSize(this)).add(quality(), verdicts());
+        sections.addAll(AlphaCharts.againstSize(this)).add(AlphaAnswer.table(this, ""), quality(), verdicts());
 
         sections.add(usualExponents(), AlphaAnswer.remarks(this));
         AlphaAnswer.originOfTheClaim(fits)
@@ -319,7 +324,10 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                         "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment"
                                 + " gives a power law for large degrees only, so large samples reject it from a small"
                                 + " x_min up.",
-                        "Quote the discrete fit. The usual fit treats degrees as continuous, so its α may be too high or too low; it is shown for comparison with programs that use it.",
+                        "Quote the median α with its spread, within which the middle half of the overlays lie. There is none for fewer than "
+                                + MedianAlpha.PEERS_MIN
+                                + " peers, or for degrees without a tail. Do not quote the pooled α of small overlays: it changes with the number of seeds.",
+                        "The usual fit treats degrees as continuous, so its α may be too high or too low; it is shown for comparison with programs that use it.",
                         "An exponent between 2 and 3 proves nothing: a fit to all degrees gives one for uniform"
                                 + " attachment, too.",
                         "Method: A. Clauset, C. R. Shalizi, M. E. J. Newman, SIAM Review 51(4), 2009."

@@ -12,6 +12,7 @@ import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param degrees of all peers of all overlays, rising
  * @param study empty if there are no two different degrees
  * @param usualFits the usual fits of the single overlays, on both scales
+ * @param alpha the exponent to quote; empty if none makes sense
  */
 record DegreeFit(
         AttachmentTheory theory,
@@ -29,7 +31,8 @@ record DegreeFit(
         boolean isByProtocol,
         ImmutableIntArray degrees,
         Optional<PowerLawStudy> study,
-        ImmutableList<PowerLawFit> usualFits) {
+        ImmutableList<PowerLawFit> usualFits,
+        Optional<MedianAlpha> alpha) {
 
     /**
      * Fits power laws to the degrees of some overlays.
@@ -47,8 +50,9 @@ record DegreeFit(
                 .sorted()
                 .toArray();
         ImmutableList.Builder<PowerLawFit> usualFits = ImmutableList.builder();
-        for (ImmutableIntArray overlay : overlays) {
-            Tally tally = Tally.of(overlay.toArray());
+        List<Tally> tallies =
+                overlays.stream().map(overlay -> Tally.of(overlay.toArray())).toList();
+        for (Tally tally : tallies) {
             for (Scale scale : Scale.values()) {
                 PowerLawFit.usual(scale, tally).ifPresent(usualFits::add);
             }
@@ -56,13 +60,21 @@ record DegreeFit(
         Tally all = Tally.of(rising);
         boolean skipsTest =
                 isTextOnly && isFitted(all) && PowerLawFit.of(plan.scale(), all).tail() < PowerLawStudy.TAIL_MIN;
+        AttachmentTheory theory = new AttachmentTheory(growth.rule());
+        boolean hasTail =
+                growth.rule().attach() != Attachment.Rule.CAPPED_RANDOM && !isEven(theory, growth.n(), rising);
         return new DegreeFit(
-                new AttachmentTheory(growth.rule()),
+                theory,
                 growth.n(),
                 isByProtocol,
                 ImmutableIntArray.copyOf(rising),
                 study(all, skipsTest ? plan.withSamples(0) : plan),
-                usualFits.build());
+                usualFits.build(),
+                hasTail ? MedianAlpha.of(tallies) : Optional.empty());
+    }
+
+    int overlays() {
+        return degrees.length() / n;
     }
 
     /** The exponents of the single overlays. */
@@ -81,12 +93,17 @@ record DegreeFit(
     }
 
     boolean isPowerLaw() {
-        return study.filter(found -> found.finding() == Finding.POWER_LAW).isPresent();
+        return alpha.isPresent()
+                && study.filter(found -> found.finding() == Finding.POWER_LAW).isPresent();
     }
 
     /** Whether the degrees are spread evenly, which rules out a power law without a test. */
     boolean isEven() {
-        return theory.rule().isTopHalf() && isHalfGraph();
+        return isEven(theory, n, degrees.toArray());
+    }
+
+    private static boolean isEven(AttachmentTheory theory, int n, int[] rising) {
+        return theory.rule().isTopHalf() && Arrays.equals(halfGraph(theory, n), rising);
     }
 
     boolean isHalfGraph() {
@@ -98,7 +115,7 @@ record DegreeFit(
         return isFitted(tally) ? Optional.of(PowerLawStudy.of(tally, plan)) : Optional.empty();
     }
 
-    private static boolean isFitted(Tally tally) {
+    static boolean isFitted(Tally tally) {
         return tally.distinct() - tally.indexOf(Double.MIN_VALUE) >= 2;
     }
 
@@ -113,6 +130,10 @@ record DegreeFit(
 
     /** The degrees of the half graph, rising: what the rule of the assignment builds. */
     int[] halfGraph() {
+        return halfGraph(theory, n);
+    }
+
+    private static int[] halfGraph(AttachmentTheory theory, int n) {
         int[] half = Degrees.halfGraph(n, theory.rule().attach() == Attachment.Rule.TOP_HALF);
         Arrays.sort(half);
         return half;
