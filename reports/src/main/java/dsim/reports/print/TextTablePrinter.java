@@ -22,6 +22,9 @@ final class TextTablePrinter {
     /** A word of up to this length is never broken. Longer ones are usually hashes or paths. */
     private static final int WHOLE_WORD_MAX = 16;
 
+    /** The same limit for the leading columns, which name the rows. */
+    private static final int WHOLE_NAME_MAX = 20;
+
     private static final String INDENT = "  ";
     private static final String BELOW = "          ";
 
@@ -167,7 +170,7 @@ final class TextTablePrinter {
         for (ImmutableList<Value> row : table.rows()) {
             if (row.get(column) instanceof Value.Text cell) {
                 for (String word : Splitter.on(' ').split(cell.text())) {
-                    if (PlainText.size(word) <= WHOLE_WORD_MAX) {
+                    if (PlainText.size(word) <= (column < table.leading() ? WHOLE_NAME_MAX : WHOLE_WORD_MAX)) {
                         least = Math.max(least, PlainText.size(word));
                     }
                 }

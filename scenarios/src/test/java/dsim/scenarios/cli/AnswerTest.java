@@ -278,7 +278,9 @@ class AnswerTest {
     void namesThePowerLawThatItFinds() {
         Shell.in(directory)
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
-                .assertSays(ExitCode.OK, "Preferential attachment builds a power law, with α = 2.94 for 10,000 peers");
+                .assertSays(
+                        ExitCode.OK,
+                        "Preferential attachment builds a power law, with α = 2.76 ± 0.04 for 10,000 peers");
     }
 
     @Test

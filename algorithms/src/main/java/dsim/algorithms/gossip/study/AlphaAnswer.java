@@ -35,8 +35,10 @@ final class AlphaAnswer {
     private AlphaAnswer() {}
 
     static Answer of(AlphaReport report) {
-        List<String> found =
-                Lists.transform(report.powerLaws(), fit -> powerLaw(fit) + rejection(report.largest(fit.theory())));
+        List<String> found = report.powerLaws().stream()
+                .limit(1)
+                .map(fit -> powerLaw(fit) + rejection(report.largest(fit.theory())))
+                .toList(); // the table shows the others
         Table table = table(report, Fold.NEVER);
         List<String> sentences = new ArrayList<>();
         AlphaClaim.conclusion(report).ifPresent(sentences::add);
@@ -145,7 +147,7 @@ final class AlphaAnswer {
                         .orElseThrow()
                         .replace(' ', '\u00a0')
                 + " with " + Numbers.counted(fit.overlays(), "seed")
-                + (fit.theory().exponent().isPresent() ? "; more seeds can show that it is only approximate" : "")
+                + (fit.theory().exponent().isPresent() ? "; with many more, the test can reject it" : "")
                 + ").";
     }
 
