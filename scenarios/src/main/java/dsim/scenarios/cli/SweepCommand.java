@@ -300,6 +300,11 @@ final class SweepCommand implements Callable<Integer> {
                     new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again);
             Document document = untested.addTo(report.document());
             print(document, result, path);
+            Optional<String> unknown = result.unknownPart().filter(any -> result.isComplete());
+            if (unknown.isPresent()) { // after the report, so that a slip does not cost the other results
+                console.report("measure: " + unknown.get());
+                return ExitCode.USAGE;
+            }
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
     }

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.Verdict;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.watch.ProgramOverlay;
 import java.util.List;
@@ -23,7 +24,11 @@ final class Warnings {
         warnings.addAll(untested(verdicts));
         for (MetricDefinition measure : scenario.measures()) {
             Measured measured = metrics.get(measure.name());
-            if (measured != null && measured.samples() == 0) {
+            if (measured != null && measured.value().isEmpty() && measure.metric() instanceof MetricPart part) {
+                Measured whole = metrics.get(part.whole().name());
+                warnings.add(part.absenceAmong(
+                        whole == null ? List.of() : whole.parts().keySet().asList()));
+            } else if (measured != null && measured.samples() == 0) {
                 warnings.add("'" + measure.name() + "' has no samples"
                         + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
                                 ? ": programs need a watch rule with 'link' for it"

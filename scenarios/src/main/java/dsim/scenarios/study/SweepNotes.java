@@ -3,6 +3,7 @@ package dsim.scenarios.study;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
+import dsim.algorithm.MetricDefinition;
 import dsim.check.ClientRequest;
 import dsim.check.Requests;
 import dsim.document.Numbers;
@@ -64,6 +65,21 @@ final class SweepNotes {
         return new Paragraphs("notes", "Notes", notes.build());
     }
 
+    /** Names the metrics under {@code measure} that the short answer lacks, because only some of the reported metrics fit. */
+    static String leftOut(Scenario scenario, List<String> reported, int fitting) {
+        List<String> wanted = scenario.measures().stream()
+                .map(MetricDefinition::name)
+                .distinct()
+                .toList();
+        String further = wanted.stream()
+                .filter(name -> reported.indexOf(name) >= fitting)
+                .collect(Collectors.joining(", "));
+        String absent = wanted.stream().filter(name -> !reported.contains(name)).collect(Collectors.joining(", "));
+        return ((further.isEmpty() ? "" : "The short answer leaves out " + further + "; see --details. ")
+                        + (absent.isEmpty() ? "" : "No run has a value for " + absent + "."))
+                .strip();
+    }
+
     /** Whether a mean has no interval only because it rests on too few runs. */
     static boolean lacksSeeds(MeanInterval mean) {
         return mean.method() == MeanInterval.Method.FEW_RUNS || mean.method() == MeanInterval.Method.FEW_EXCEPTIONS;
@@ -76,7 +92,7 @@ final class SweepNotes {
                         point -> Arrays.stream(point.values().getOrDefault("overlay.components", new double[0])))
                 .filter(components -> components > 1)
                 .count();
-        return split == 0 || !metrics.contains("overlay.alpha")
+        return split == 0 || metrics.stream().noneMatch(name -> name.startsWith("overlay.alpha"))
                 ? ""
                 : "In " + Numbers.counted(split, "run")
                         + ", some peers have no link or the overlay falls apart, so α does not describe one network.";

@@ -3,6 +3,8 @@ package dsim.scenarios.study;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.MetricDefinition;
 import dsim.fault.Fault;
+import dsim.fault.Target;
+import dsim.fault.plan.Targets;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.model.Scenario;
@@ -51,6 +53,21 @@ public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario,
                         .anyMatch(run -> run.has(Fault.Lose.class)
                                 || run.links().stream()
                                         .anyMatch(link -> link.loss().share() > 0));
+    }
+
+    /** Whether a fault that must have an effect is set to 0 % of the nodes or messages, or to no delay. */
+    boolean hasFaultOfZero() {
+        return scenario.faults().entries().stream().anyMatch(entry -> !entry.mayBeIdle() && isZero(entry.fault()));
+    }
+
+    private static boolean isZero(Fault fault) {
+        return Targets.of(fault).stream().anyMatch(target -> target instanceof Target.Share share && share.ratio() == 0)
+                || (fault instanceof Fault.Lose loss && loss.probability() == 0)
+                || (fault instanceof Fault.Duplicate copies && copies.probability() == 0)
+                || (fault instanceof Fault.Reorder reorder && reorder.probability() == 0)
+                || (fault instanceof Fault.Slow slow
+                        && slow.factor() == 1
+                        && slow.delay().isZero());
     }
 
     private MeanInterval.Kind kind(String metric) {

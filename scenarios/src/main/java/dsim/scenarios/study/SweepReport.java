@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
 import dsim.algorithm.MetricDefinition;
@@ -43,6 +44,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Builds the report of a sweep. The same result gives the same report. */
@@ -65,6 +67,9 @@ public final class SweepReport {
     private final SweepLabels labels;
     private final ImmutableList<Point> points;
     private final ImmutableList<String> shown;
+
+    /** The control points that are vacuous, as they should be. */
+    private final Set<Point> idleControls = Sets.newIdentityHashSet();
 
     /**
      * A point of the grid with its runs.
@@ -158,6 +163,10 @@ public final class SweepReport {
                 .collect(ImmutableList.toImmutableList());
         this.labels = new SweepLabels(result.plan());
         this.shown = shown();
+        IntStream.range(0, points.size())
+                .filter(i ->
+                        result.isControl(i) && points.get(i).outcomes().verdict(result.demandAt(i)) == Status.VACUOUS)
+                .forEach(i -> idleControls.add(points.get(i)));
     }
 
     /**
@@ -224,16 +233,24 @@ public final class SweepReport {
                 .numbers(
                         "",
                         "passed",
-                        point -> point.count(Status.PASS) + "/"
-                                + point.outcomes().counted());
+                        point -> idleControls.contains(point)
+                                ? "control"
+                                : point.count(Status.PASS) + "/"
+                                        + point.outcomes().counted());
         shown.stream().limit(BRIEF_METRICS_MAX).forEach(metric -> addMeans(means, metric, point -> point.mean(metric)));
+        List<Run> judged =
+                runs().stream().filter(run -> !idleControls.contains(run.at())).toList();
         SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
                         SweepNotes.splitOverlays(points, shown),
                         trend(shown.get(0)),
                         SweepNotes.lateNodes(result.plan()),
                         untestedPoint(),
-                        failures.untested(runs()),
+                        failures.untested(judged),
+                        idleControls.isEmpty()
+                                ? ""
+                                : "A control has a fault that is set to zero, so its runs may be vacuous.",
+                        SweepNotes.leftOut(scenario, shown, BRIEF_METRICS_MAX),
                         result.outcomes().leftOutSentence(),
                         result.outcomes().leftOut() == 0 || shown.isEmpty()
                                 ? ""
@@ -245,8 +262,8 @@ public final class SweepReport {
                         result.plan().seeds().hint())
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS
-                ? SweepFailures.warnings(runs()).map(answer::showing).orElse(answer)
-                : failures.withFirst(answer, runs());
+                ? SweepFailures.warnings(judged).map(answer::showing).orElse(answer)
+                : failures.withFirst(answer, judged);
     }
 
     /** Names the first point at which random faults have left too few runs with evidence; empty if there is none. */
@@ -275,13 +292,16 @@ public final class SweepReport {
                         + " tested every check, but at least half must.";
     }
 
-    /** Compares the first point with the last. If several settings vary, the points form no single trend, and the sentence is empty. */
+    /** Compares the first point with the last. The sentence is empty if both have the same mean, or if several settings vary. */
     private String trend(String metric) {
         if (paths().stream().filter(this::hasSeveralValues).count() > 1) {
             return "";
         }
         Point first = points.get(0);
         Point last = points.get(points.size() - 1);
+        if (points.size() > 1 && mean(metric, first).equals(mean(metric, last))) {
+            return "";
+        }
         String subject = "The mean of " + SweepLabels.metric(metric);
         return points.size() == 1
                 ? subject + " is " + mean(metric, first) + "."

@@ -1,11 +1,16 @@
 package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithm.MetricDefinition;
 import dsim.document.Status;
+import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunSummary;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,7 +36,7 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
         return runs.stream().mapToLong(ImmutableList::size).sum();
     }
 
-    /** The worst verdict of any point. A sweep that was interrupted before its first run ended has tested nothing. */
+    /** The worst verdict of any point, except that a control may be vacuous. A sweep that was interrupted before its first run ended has tested nothing. */
     public Status outcome() {
         return Stream.of(Status.FAIL, Status.VACUOUS)
                 .filter(verdict -> firstPointWith(verdict).isPresent())
@@ -42,8 +47,36 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
     /** The index of the first point with a verdict. A point that an interrupted sweep has not reached has none. */
     OptionalInt firstPointWith(Status verdict) {
         return IntStream.range(0, runs.size())
+                .filter(point -> verdict != Status.VACUOUS || !isControl(point))
                 .filter(point -> !runs.get(point).isEmpty() && outcomesAt(point).verdict(demandAt(point)) == verdict)
                 .findFirst();
+    }
+
+    /** Whether a fault is switched off at a point, for comparison with a point at which all faults are meant to act. */
+    boolean isControl(int point) {
+        return plan.points().get(point).hasFaultOfZero()
+                && IntStream.range(0, runs.size())
+                        .anyMatch(other -> !runs.get(other).isEmpty()
+                                && !plan.points().get(other).hasFaultOfZero());
+    }
+
+    /** Describes the first part under {@code measure} that no run has, although the runs have measured its metric. */
+    public Optional<String> unknownPart() {
+        Set<String> names = new TreeSet<>();
+        runs.forEach(point -> point.forEach(run -> names.addAll(run.metrics().keySet())));
+        for (MetricDefinition measure : plan.points().get(0).scenario().measures()) {
+            if (measure.metric() instanceof MetricPart part && !names.contains(measure.name())) {
+                String prefix = part.whole().name() + ".";
+                List<String> parts = names.stream()
+                        .filter(name -> name.startsWith(prefix))
+                        .map(name -> name.substring(prefix.length()))
+                        .toList();
+                if (!parts.isEmpty() || names.contains(part.whole().name())) {
+                    return Optional.of(part.absenceAmong(parts));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     Outcomes.Demand demandAt(int point) {

@@ -15,6 +15,7 @@ import dsim.scenarios.run.RunResult;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public record RunSummary(
 
     public static RunSummary of(Judgement judgement) {
         RunResult result = judgement.result();
-        ImmutableSortedMap.Builder<String, Double> metrics = ImmutableSortedMap.naturalOrder();
+        Map<String, Double> metrics = new HashMap<>();
         result.metrics().forEach((name, measured) -> put(metrics, name, measured));
         return new RunSummary(
                 result.scenario().seed(),
@@ -73,7 +74,7 @@ public record RunSummary(
                 result.virtualNanos(),
                 select(result, verdict -> !verdict.holds()),
                 select(result, Verdict::isVacuous),
-                metrics.buildOrThrow(),
+                ImmutableSortedMap.copyOf(metrics),
                 result.warnings(),
                 IgnoredSettings.in(result.sections()),
                 judgement.faults(),
@@ -107,9 +108,9 @@ public record RunSummary(
         return vacuous.stream().findFirst().map(each -> "'" + each.check() + "' was not tested: " + each.says());
     }
 
-    private static void put(ImmutableSortedMap.Builder<String, Double> metrics, String name, Measured measured) {
+    private static void put(Map<String, Double> metrics, String name, Measured measured) {
         if (measured.value().isPresent() && measured.samples() > 0) {
-            metrics.put(name, measured.value().getAsDouble());
+            metrics.putIfAbsent(name, measured.value().getAsDouble()); // a measured part comes after its metric
         }
         if (!measured.isCurve()) { // runs have different points
             // A sweep keeps all its summaries, so they share their names.

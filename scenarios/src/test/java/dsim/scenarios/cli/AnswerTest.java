@@ -287,7 +287,7 @@ class AnswerTest {
     void saysIfOnlyASmallerOverlayPassesForAPowerLaw() {
         Shell.in(directory)
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness=-1", "--sizes", "30,500")
-                .assertSays(ExitCode.OK, "for 30 peers", "With 500 peers, the test rejects");
+                .assertSays(ExitCode.OK, "for 30 peers", "With 500 peers and 5 seeds, the test rejects");
     }
 
     @Test
