@@ -51,6 +51,11 @@ public record Correction(String owner, Revision revision) {
             "a fault among bystanders, or a fault that was ended early, excuses no missed deadline",
             ImmutableSet.of("eventually"));
 
+    private static final Revision NUMBERED_LEADERS = new Revision(
+            17,
+            "an id may be the number of its node, or belong to a dead node that never led",
+            ImmutableSet.of("leader-agreed"));
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -85,7 +90,8 @@ public record Correction(String owner, Revision revision) {
             MOVED_DEADLINES,
             AMBIGUOUS_LEADER,
             new Revision(15, "if nothing more can happen, an open deadline is missed", ImmutableSet.of("eventually")),
-            EXCUSES);
+            EXCUSES,
+            NUMBERED_LEADERS);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -108,6 +114,7 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(LAGGING_FOLLOWERS) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(MOVED_DEADLINES) || movesDeadlines(scenario))
                 .filter(each -> !each.revision.equals(AMBIGUOUS_LEADER) || scenario.hasPrograms())
+                .filter(each -> !each.revision.equals(NUMBERED_LEADERS) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(EXCUSES)
                         || movesDeadlines(scenario)
                         || !FaultPeriod.calmOf(scenario.faults())

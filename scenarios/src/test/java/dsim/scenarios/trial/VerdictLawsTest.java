@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ class VerdictLawsTest {
                         .toList();
     }
 
+    @Tag("proof")
     @Test
     void aSeedThatMissesADeadlineWithoutRandomFaultsFailsWithThem() throws IOException, BrokenRecordException {
         int hiddenByFaults = 0;
@@ -127,6 +129,7 @@ class VerdictLawsTest {
         assertTrue(hiddenByFaults > 0, "no plan has a failure that depends on the seed");
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @ValueSource(
             strings = {

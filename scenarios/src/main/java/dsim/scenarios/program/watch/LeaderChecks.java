@@ -13,6 +13,7 @@ import dsim.trace.TraceEvent;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The conditions on {@link Leaders}, which receives each event before they do. */
 final class LeaderChecks {
@@ -27,12 +28,13 @@ final class LeaderChecks {
                         .or(() -> edition.has(Behaviour.OUTDATED_FOLLOWERS)
                                 ? leaders.outdatedFollower()
                                 : Optional.empty());
+        Supplier<Optional<TraceEvent>> exit = () -> state.exitOfLeader().filter(any -> !isSettled.test(state));
         Condition agreed = Condition.reading(
                         state,
                         leaders -> objection.apply(leaders).isEmpty(),
                         leaders -> objection
                                 .apply(leaders)
-                                .map(Leaders.Objection::text)
+                                .map(reason -> reason.text() + clauseOn(exit.get()))
                                 .orElseGet(() -> isSettled.test(leaders)
                                         ? "all programs knew the same leader when they exited"
                                         : leaders.description()
@@ -42,12 +44,19 @@ final class LeaderChecks {
                                                                 : ", but is alone")
                                                         : ", and all live nodes know it")),
                         leaders -> objection.apply(leaders).map(Leaders.Objection::node))
-                .involving(state::claimants);
+                .involving(state::claimants)
+                .quoting(() -> exit.get().stream().toList());
         Condition counted = edition.has(Behaviour.COUNTED_EVIDENCE)
                 ? agreed.judging("node", () -> state.voters() > 1 || state.hasFollowerTakenOver() ? state.voters() : 0)
                         .advising("Add a node, so that at least two are running")
                 : agreed;
         return edition.has(Behaviour.OUTDATED_FOLLOWERS) ? new Unambiguous(counted, state) : counted;
+    }
+
+    private static String clauseOn(Optional<TraceEvent> exit) {
+        return exit.map(event -> "; the program of the leader " + event.node().host() + " has exited at "
+                        + seconds(event.timeNanos()))
+                .orElse("");
     }
 
     /** Makes an agreement vacuous if it depends on whom a name means. */
@@ -70,7 +79,8 @@ final class LeaderChecks {
         @Override
         public String advice() {
             return doubt().isPresent()
-                    ? "Let each node print its id, and add a 'watch' rule with 'id'"
+                    ? "If the ids are the numbers in the nodes' names, replace 'leader: self' by 'leader: \"{n}\"'."
+                            + " Otherwise, let each node print its id, and add a 'watch' rule with 'id'"
                     : agreed.advice();
         }
 
@@ -105,14 +115,20 @@ final class LeaderChecks {
         public ImmutableList<Address> involved() {
             return agreed.involved();
         }
+
+        @Override
+        public ImmutableList<TraceEvent> facts() {
+            return agreed.facts();
+        }
     }
 
     static Condition atLeastOne(Leaders state) {
         return Condition.reading(
                         state,
                         leaders -> !leaders.holders().isEmpty(),
-                        leaders -> Leaders.description(leaders.holders()),
+                        leaders -> Leaders.description(leaders.holders()) + clauseOn(leaders.exitOfLeader()),
                         leaders -> leaders.holders().stream().findFirst())
+                .quoting(() -> state.exitOfLeader().stream().toList())
                 .judging("node", state::voters);
     }
 

@@ -48,6 +48,27 @@ final class LeaderNames {
     /** For each leader that has gone down or was paused, the names that were in use at that time. */
     private final SetMultimap<Address, String> namesAtLoss = LinkedHashMultimap.create();
 
+    private final Numberings numberings;
+
+    LeaderNames(Numberings numberings) {
+        this.numberings = numberings;
+    }
+
+    /** Whether the likely ids of the nodes give a name to this node only. The order of the lines then need not be interpreted. */
+    boolean isNumberOf(String name, Address node) {
+        return numberings.ownersOf(name).equals(List.of(node));
+    }
+
+    /** Whether a name may belong to a node that is down. It may if the node was never seen leading under a name of its own. */
+    boolean mayBelongTo(String name, Address down) {
+        return numberings.ownersOf(name).contains(down)
+                || !everFollowed.containsEntry(down, name)
+                        && namesAtLoss.get(down).stream()
+                                .filter(Leaders::isName)
+                                .allMatch(everFollowed.get(down)::contains)
+                        && otherName(down, name).isEmpty();
+    }
+
     /** Notes that a follower has begun to use a name, while these other nodes lead, the newest last. */
     void onSwitch(String name, List<Address> leaders) {
         if (!leaders.isEmpty()) {
@@ -60,7 +81,11 @@ final class LeaderNames {
     /** Notes the name that each follower has used for some time, while these nodes led. */
     void onUse(Map<Address, String> names, Set<Address> leaders, long nanos) {
         if (!leaders.isEmpty()) {
-            names.forEach(everFollowed::put);
+            names.forEach((follower, name) -> {
+                if (everFollowed.put(follower, name)) {
+                    numberings.require(name, owner -> !owner.equals(follower));
+                }
+            });
         }
         if (leaders.size() == 1 && nanos > 0) {
             Map<String, Long> times =
@@ -110,6 +135,7 @@ final class LeaderNames {
             Iterable<Address> pausedLeaders,
             Iterable<Address> followers,
             Set<Address> haveLed) {
+        numberings.require(name, haveLed::contains);
         possibleOwners.put(name, leader);
         possibleOwners.putAll(name, pausedLeaders);
         followersAtLoss.putAll(name, followers);

@@ -48,7 +48,15 @@ final class Leaders implements RoleTracker {
     /** The loss of its leader, for each follower that has said no more than {@code other} since. */
     private final Map<Address, Loss> lostLeaders = new HashMap<>();
 
-    private final LeaderNames leaderNames = new LeaderNames();
+    /** The last leader of each node that has crashed or exited, and has not started again. */
+    private final Map<Address, String> down = new LinkedHashMap<>();
+
+    /** The exit of each program that ended while it led. */
+    private final Map<Address, TraceEvent> exitsOfLeaders = new HashMap<>();
+
+    private Optional<Address> lastToStopLeading = Optional.empty();
+
+    private final LeaderNames leaderNames;
     private final Set<Address> paused = new HashSet<>();
     private final Map<Address, Long> leadingSinceNanos = new LinkedHashMap<>();
     private final Set<Address> haveLed = new HashSet<>();
@@ -67,6 +75,7 @@ final class Leaders implements RoleTracker {
     private final boolean seesResignations;
 
     Leaders(List<Deployment.NodeGroup<ProgramSettings>> groups) {
+        leaderNames = new LeaderNames(new Numberings(groups));
         followsTerms =
                 groups.stream().allMatch(group -> group.config().edition().has(Behaviour.LEADER_OF_HIGHEST_TERM));
         seesResignations = groups.stream()
@@ -80,6 +89,7 @@ final class Leaders implements RoleTracker {
         advanceTo(event.timeNanos());
         Address node = event.node();
         boolean wasLive = isLive(node);
+        noteEndOrStart(event);
         switch (event.kind()) {
             case OBSERVATION -> observe(node, event.subject());
             case CRASH -> {
@@ -104,6 +114,29 @@ final class Leaders implements RoleTracker {
         }
     }
 
+    private void noteEndOrStart(TraceEvent event) {
+        Address node = event.node();
+        boolean isExit = event.subject() instanceof ProgramObservation.Exited;
+        if (event.kind() == TraceEvent.Kind.START) {
+            down.remove(node);
+            exitsOfLeaders.remove(node);
+        } else if ((isExit || event.kind() == TraceEvent.Kind.CRASH) && accepted.containsKey(node)) {
+            down.put(node, accepted.get(node));
+
+            if (isExit && claimsToLead(node)) {
+                exitsOfLeaders.put(node, event.copy());
+            }
+        }
+    }
+
+    /** The exit of the last leader if no node leads now, and otherwise the exit of a leader that still has a follower. */
+    Optional<TraceEvent> exitOfLeader() {
+        Stream<Address> followed = followedNames().values().stream().flatMap(id -> nodeOf(id).stream());
+        return Stream.concat(lastToStopLeading.filter(any -> leadingSinceNanos.isEmpty()).stream(), followed)
+                .flatMap(node -> Optional.ofNullable(exitsOfLeaders.get(node)).stream())
+                .findFirst();
+    }
+
     private void advanceTo(long nowNanos) {
         long elapsed = nowNanos - lastEventNanos;
         lastEventNanos = nowNanos;
@@ -125,8 +158,8 @@ final class Leaders implements RoleTracker {
             leaderNames.onLeading(node);
             leadingSinceNanos.putIfAbsent(node, nowNanos);
             haveLed.add(node);
-        } else {
-            leadingSinceNanos.remove(node);
+        } else if (leadingSinceNanos.remove(node) != null) {
+            lastToStopLeading = Optional.of(node);
         }
     }
 
@@ -218,7 +251,7 @@ final class Leaders implements RoleTracker {
         }
     }
 
-    private static boolean isName(String leader) {
+    static boolean isName(String leader) {
         return !List.of(WatchRule.SELF, WatchRule.OTHER, WatchRule.NONE).contains(leader);
     }
 
@@ -256,7 +289,8 @@ final class Leaders implements RoleTracker {
 
     /** The node with an identity or a name, if that is known. */
     Optional<Address> nodeOf(String id) {
-        return Stream.concat(ids.keySet().stream(), accepted.keySet().stream())
+        return Stream.of(ids, accepted, down)
+                .flatMap(known -> known.keySet().stream())
                 .filter(node -> names(id, node))
                 .findFirst()
                 .or(() -> leaderNames.lostLeader(id));
@@ -304,24 +338,28 @@ final class Leaders implements RoleTracker {
                                 "has named no leader since " + loss.leader().host() + " went down")
                 : formerLeaderMeantBy(id, leader)
                         .filter(any -> !leaderNames.mayStemFromEarlierTerm(id, leader))
-                        .map(lost ->
-                                "follows " + id + ", which was " + lost.host() + " (if not, add a rule with 'id')");
+                        .map(lost -> "follows " + id + ", which was " + lost.host()
+                                + (exitsOfLeaders.containsKey(lost) ? "" : " (if not, add a rule with 'id')"));
         return state.map(text -> new Objection(follower, follower.host() + " " + text + ", but " + description()));
     }
 
     /** The leader that went down under a name, unless the name may stand for the present leader. */
     private Optional<Address> formerLeaderMeantBy(String id, Address leader) {
-        return leaderNames.lostLeader(id).filter(any -> !names(id, leader) && !leaderNames.mayMean(id, leader));
+        return leaderNames
+                .lostLeader(id)
+                .filter(any ->
+                        !names(id, leader) && !leaderNames.isNumberOf(id, leader) && !leaderNames.mayMean(id, leader));
     }
 
-    /** Says which follower uses a name that may stand for the leader, but also for a leader that was lost. */
+    /** Says which follower uses a name that may stand for the leader, but also for a former leader or a node that is down. */
     Optional<String> ambiguity() {
         return claimants().stream()
                 .limit(1)
                 .flatMap(leader -> accepted.entrySet().stream()
                         .filter(follower -> isLive(follower.getKey())
                                 && isName(follower.getValue())
-                                && !names(follower.getValue(), leader))
+                                && !names(follower.getValue(), leader)
+                                && !leaderNames.isNumberOf(follower.getValue(), leader))
                         .flatMap(follower -> ambiguity(follower.getKey(), follower.getValue(), leader)))
                 .findFirst();
     }
@@ -330,9 +368,12 @@ final class Leaders implements RoleTracker {
         Stream<Address> rivals = leaderNames
                 .rivalsFor(id, leader)
                 .filter(lost -> !ids.containsKey(lost) && !id.equals(accepted.get(lost)));
-        return Stream.concat(rivals, formerLeaderMeantBy(id, leader).stream())
+        Stream<Address> dead = down.keySet().stream()
+                .filter(node ->
+                        !ids.containsKey(node) && !id.equals(down.get(node)) && leaderNames.mayBelongTo(id, node));
+        return Stream.concat(Stream.concat(rivals, formerLeaderMeantBy(id, leader).stream()), dead)
                 .map(lost -> follower.host() + " follows " + id + ", which may be the leader " + leader.host()
-                        + " or the former leader " + lost.host());
+                        + (haveLed.contains(lost) ? " or the former leader " : " or the dead node ") + lost.host());
     }
 
     /** The number of nodes that have led at some time. */
@@ -366,7 +407,9 @@ final class Leaders implements RoleTracker {
                 .filter(each -> !List.of(WatchRule.NONE, WatchRule.OTHER).contains(each.getValue()))
                 .findFirst()
                 .map(each -> ", but " + each.getKey().host() + " follows " + each.getValue()
-                        + (nodeOf(each.getValue()).isPresent() ? "" : ", and no rule has given a node that 'id'"))
+                        + (nodeOf(each.getValue()).isPresent() || exitOfLeader().isPresent()
+                                ? ""
+                                : ", and no rule has given a node that 'id'"))
                 .orElse("");
     }
 

@@ -1,0 +1,142 @@
+package dsim.scenarios.program.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import dsim.check.Verdict;
+import dsim.document.Status;
+import dsim.scenarios.program.ProgramObservation;
+import dsim.scenarios.program.process.Transcripts;
+import dsim.trace.TraceEvent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Generated elections without a rule for {@code id}. The running node with the highest id leads, and two of five nodes crash. */
+class LeaderIdsTest {
+    private static final int NODES = 5;
+    private static final int ELECTIONS = Integer.getInteger("plans", 12);
+    private static final String WATCH = "watch: [{line: is me, leader: self}, {line: 'is ([0-9]+)', leader: $1}]";
+
+    private final Transcripts transcripts;
+
+    LeaderIdsTest(@TempDir Path directory) {
+        transcripts = new Transcripts(directory);
+    }
+
+    /**
+     * Plays three rounds, at 2 s, 6 s and 10 s. The nodes learn the result of a round at different times.
+     *
+     * @param firstCrash the earliest time of a crash, in seconds
+     * @param isCorrect if false, the followers name a crashed node in the last round
+     */
+    private Status outcome(List<Integer> ids, String arguments, int firstCrash, long seed, boolean isCorrect)
+            throws IOException {
+        Random random = new Random(seed);
+        List<Integer> byRank = IntStream.range(0, NODES)
+                .boxed()
+                .sorted(Comparator.comparing(node -> -ids.get(node)))
+                .toList();
+        int first = random.nextInt(2);
+        List<Integer> victims = List.of(byRank.get(first), byRank.get(random.nextInt(first + 1, NODES)));
+        Map<Integer, Double> crashes = Maps.toMap(victims, any -> random.nextInt(firstCrash, 10) + 0.25);
+        int dead = victims.get(random.nextInt(2));
+        List<String> nodes = new ArrayList<>();
+        for (int node = 0; node < NODES; node++) {
+            List<String> steps = new ArrayList<>();
+            for (int round : List.of(2, 6, 10)) {
+                int leader = byRank.stream()
+                        .filter(each -> crashes.getOrDefault(each, 99.0) > round)
+                        .findFirst()
+                        .orElseThrow();
+                int named = isCorrect || round < 10 ? leader : dead;
+                steps.add("@ " + (round + random.nextInt(50) / 100.0) + " & is "
+                        + (node == leader ? "me" : ids.get(named)));
+            }
+            nodes.add(String.join(" & ", steps));
+        }
+        List<String> faults =
+                Lists.transform(victims, node -> "{at: " + crashes.get(node) + "s, crash: p" + (node + 1) + "}");
+        return transcripts
+                .run(
+                        String.join(" / ", nodes),
+                        "{stop: {at: 15s}, nodes: {p: {python: 'p.py %s', count: %d, %s}}, faults: %s, expect: [{finally: leader-agreed}]}"
+                                .formatted(arguments, NODES, WATCH, faults))
+                .outcome();
+    }
+
+    /**
+     * If small ids appear in no command line, dsim needs one undisturbed round. Without it, a wrong election can print exactly the lines of a
+     * correct election with the ids 1 to n.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 2 3 4 5      | ''    | 0 | true
+            1 2 3 4 5      | {n}   | 0 | true
+            0 1 2 3 4      | {n-1} | 0 | true
+            5 4 3 2 1      | {6-n} | 0 | true
+            0 1 2 3 4      | {n}   | 3 | false
+            5 4 3 2 1      | {n}   | 3 | false
+            71 18 93 40 56 | {n}   | 0 | false
+            """)
+    void followersOfADeadNodeNeverPassAndACorrectElectionNeverFails(
+            String written, String arguments, int firstCrash, boolean mustPass) throws IOException {
+        List<Integer> ids =
+                Splitter.on(' ').splitToStream(written).map(Integer::valueOf).toList();
+        for (long seed : new Random(1).longs(ELECTIONS).toArray()) {
+            Status correct = outcome(ids, arguments, firstCrash, seed, true);
+
+            assertTrue(
+                    correct == Status.PASS || correct == Status.VACUOUS && !mustPass, correct + " with seed " + seed);
+            assertNotEquals(Status.PASS, outcome(ids, arguments, firstCrash, seed, false), "seed " + seed);
+        }
+    }
+
+    @Test
+    void theAdviceOnADoubtLeadsToAVerdict() throws IOException {
+        String steps = "is 3 / is me / -";
+        String rest = "faults: [{at: 200ms, crash: p3}], expect: [{finally: leader-agreed}]";
+        String rule = "leader: \"{n}\"";
+
+        assertTrue(
+                transcripts.run(steps, WATCH, rest).verdicts().get(0).advice().contains(rule));
+        assertEquals(
+                Status.FAIL,
+                transcripts
+                        .run(steps, WATCH.replace("leader: self", rule), rest)
+                        .outcome());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leader-agreed, is 3, 0",
+        "leader-agreed, is 30, 1",
+        "has-leader, is 3, 0",
+        "leader-agreed, is 3 & @ 5 & is me, 1"
+    })
+    void aFailureQuotesTheExitOfTheLeader(String check, String second, int status) throws IOException {
+        Verdict verdict = transcripts
+                .run("is 3 / " + second + " / is me, exit " + status, WATCH, "expect: [{finally: " + check + "}]")
+                .verdicts()
+                .get(0);
+
+        assertEquals(
+                List.of(new ProgramObservation.Exited(status)), Lists.transform(verdict.facts(), TraceEvent::subject));
+        assertTrue(verdict.explanation().contains("p3 has exited"), verdict.explanation());
+        assertFalse(verdict.explanation().contains("'id'"), verdict.explanation());
+    }
+}
