@@ -209,7 +209,7 @@ final class HuntCommand implements Callable<Integer> {
                         () -> repeated.orElseGet(() -> Shrinker.explicit(draft, failing.orElseThrow(), "hunt")),
                         interruption))
                 .or(() -> result.firstOpen()
-                        .filter(seed -> isClean)
+                        .filter(seed -> isClean && !result.busy().contains(seed))
                         .map(seed -> writeOpen(draft, seedSearch.scenarioOf(seed))))
                 .orElse(new FailureFiles.Written(ImmutableList.of(), ImmutableList.of()));
         Optional<Diagnosis> diagnosis = scenario.chaos()
@@ -237,9 +237,14 @@ final class HuntCommand implements Callable<Integer> {
         if (isClean && document.status() == Status.PASS && !scenario.hasStorm()) {
             next.add(console.call().with(SearchOptions.withStorm(arguments)));
         }
-        Optional<ImmutableList<String>> pastWrites = found.flatMap(FailureFiles.Found::smallest)
-                .filter(smallest -> relevant.contains(Variation.WRITES) && Variations.changesWrites(smallest))
-                .map(any -> SearchOptions.withSettings(arguments, Variations.wholeWrites(scenario)));
+        boolean isAboutWrites = !result.busy().isEmpty()
+                || relevant.contains(Variation.WRITES)
+                        && found.flatMap(FailureFiles.Found::smallest)
+                                .filter(Variations::changesWrites)
+                                .isPresent();
+        Optional<ImmutableList<String>> pastWrites = isAboutWrites
+                ? Optional.of(SearchOptions.withSettings(arguments, Variations.wholeWrites(scenario)))
+                : Optional.empty();
         pastWrites
                 .or(() -> diagnosis
                         .map(Diagnosis::otherKinds)

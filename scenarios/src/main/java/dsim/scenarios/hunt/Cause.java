@@ -110,7 +110,7 @@ final class Cause {
 
     /** A listener that stops the run of a smaller scenario if it has far more events than the original. */
     EventBudget budget() {
-        return new EventBudget(usualEvents);
+        return EventBudget.farAbove(usualEvents);
     }
 
     private RunResult runUnlimited(Scenario calm) {

@@ -17,8 +17,16 @@ final class EventBudget implements StepListener {
     private final long eventsMax;
     private long events;
 
-    EventBudget(long usualEvents) {
-        this.eventsMax = FACTOR * usualEvents + ALLOWANCE;
+    private EventBudget(long eventsMax) {
+        this.eventsMax = eventsMax;
+    }
+
+    static EventBudget of(long eventsMax) {
+        return new EventBudget(eventsMax);
+    }
+
+    static EventBudget farAbove(long usualEvents) {
+        return of(FACTOR * usualEvents + ALLOWANCE);
     }
 
     @Override

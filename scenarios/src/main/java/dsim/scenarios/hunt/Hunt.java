@@ -42,6 +42,8 @@ public record Hunt(
      * @param warnings the most frequent ones of the runs
      * @param ignored the settings that dsim has not simulated in the runs that have not passed
      * @param samples a few seeds to repeat, the first failing one among them
+     * @param busy the seeds that were given up, because their split or merged writes kept a program busy
+     * @param unfinished the seeds that were begun, but have no result because of an interruption
      */
     public record Result(
             Hunt hunt,
@@ -54,7 +56,9 @@ public record Hunt(
             ImmutableSortedMap<Long, String> open,
             ImmutableList<String> warnings,
             ImmutableList<String> ignored,
-            ImmutableList<Seed> samples) {
+            ImmutableList<Seed> samples,
+            ImmutableList<Seed> busy,
+            ImmutableList<Seed> unfinished) {
 
         public Optional<Seed> firstFailing() {
             return failures.isEmpty() ? Optional.empty() : Optional.of(hunt.seed(failures.firstKey()));

@@ -1,6 +1,7 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -11,6 +12,7 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.random.Seed;
 import dsim.reports.stats.Proportion;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 public final class HuntReport {
 
     private static final double PERCENT = 100;
+    private static final int NAMED_SEEDS_MAX = 5;
 
     private final Hunt.Result result;
     private final Outcomes outcomes;
@@ -119,7 +122,9 @@ public final class HuntReport {
                                 .map(seed -> "Seed " + seed + " fails without its random faults.")
                                 .orElse(""),
                         outcomes.lack().orElse(""),
-                        firstOpen())
+                        firstOpen(),
+                        laterBusy(),
+                        unfinished())
                 .showing(evidence.toArray(Section[]::new)));
 
         Status verdict = hasNoCheckLeft ? Status.VACUOUS : outcomes.verdict(Outcomes.Demand.EVERY_RUN);
@@ -128,7 +133,7 @@ public final class HuntReport {
         }
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
-                verdict,
+                isInterrupted && verdict != Status.FAIL ? Status.INCONCLUSIVE : verdict,
                 summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : moreSeeds()),
                 ImmutableList.<Section>builder()
                         .addAll(failure)
@@ -175,7 +180,7 @@ public final class HuntReport {
     private String summary(boolean isInterrupted) {
         long failed = result.failures().size();
         if (result.runs() == 0) {
-            return "no seed was run";
+            return isInterrupted ? "no seed has finished" : "no seed was run";
         }
         String seeds = Numbers.counted(result.runs(), "seed")
                 + (isInterrupted ? ": " : " (" + SeedList.range(result.hunt().firstSeed(), result.runs()) + "): ");
@@ -192,7 +197,7 @@ public final class HuntReport {
         Proportion rate = new Proportion(failed, outcomes.counted());
         if (result.runs() == 1 && outcomes.passed() == 1) {
             return seeds + "passed";
-        } else if (outcomes.passed() == outcomes.counted()) {
+        } else if (outcomes.passed() == outcomes.counted() && !isInterrupted) {
             return seeds + (outcomes.leftOut() == 0 ? "all" : "all others") + " passed, failure rate below "
                     + percent(rate.upperBound()) + " % (95 %)";
         }
@@ -236,6 +241,30 @@ public final class HuntReport {
                 .findFirst()
                 .map(open -> "Seed " + result.hunt().seed(open.getKey()) + " is vacuous: " + open.getValue() + ".")
                 .orElse("");
+    }
+
+    /** Names the busy seeds, unless the sentence on the first vacuous seed has told their cause. */
+    private String laterBusy() {
+        return result.busy().isEmpty()
+                        || result.firstOpen().filter(result.busy()::contains).isPresent()
+                ? ""
+                : "Split or merged TCP writes kept a program so busy that the hunt gave up " + named(result.busy())
+                        + ".";
+    }
+
+    private String unfinished() {
+        return result.unfinished().isEmpty()
+                ? ""
+                : "The interruption has left " + named(result.unfinished()) + " unfinished.";
+    }
+
+    private static String named(List<Seed> seeds) {
+        List<String> names = new ArrayList<>(
+                Lists.transform(seeds.subList(0, Math.min(NAMED_SEEDS_MAX, seeds.size())), Seed::toString));
+        if (names.size() < seeds.size()) {
+            names.add(Numbers.grouped(seeds.size() - names.size()) + " more");
+        }
+        return (seeds.size() == 1 ? "seed " : "the seeds ") + FaultWords.listed(names);
     }
 
     private static String percent(double share) {

@@ -1,11 +1,10 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.common.collect.ObjectArrays;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.check.ClientRequest;
 import dsim.random.Seed;
@@ -26,6 +25,7 @@ import dsim.scenarios.trial.RunWarnings;
 import dsim.scenarios.trial.WorkerPool;
 import dsim.trace.TraceSink;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,6 +48,7 @@ public final class SeedSearch {
      * @param digest of the run that has decided the seed
      * @param aim the {@linkplain Aim#times times} of its random faults
      * @param cutAtNanos when it was stopped after a failure, or {@link #WHOLE}
+     * @param isBusy whether {@link BusyWrites} has ended it
      */
     private record Run(
             RunOutcome countsAs,
@@ -61,8 +62,27 @@ public final class SeedSearch {
             ImmutableList<String> ignored,
             String digest,
             ImmutableLongArray aim,
-            long cutAtNanos)
+            long cutAtNanos,
+            boolean isBusy)
             implements RunExecutor.JudgedRun {
+
+        /** A seed that was given up, and so has tested nothing. */
+        static Run busy(String reason, RunResult ended, Activity activity, ImmutableLongArray aim) {
+            return new Run(
+                    RunOutcome.VACUOUS,
+                    new FaultEffects(false, false, false, ImmutableList.of()),
+                    ImmutableList.of(),
+                    activity,
+                    ImmutableList.of(),
+                    requestsOf(ended),
+                    new Evidence(reason, false, ImmutableMap.of()),
+                    ImmutableList.of(),
+                    ImmutableList.of(),
+                    ended.digest(),
+                    aim,
+                    WHOLE,
+                    true);
+        }
 
         boolean isCut() {
             return cutAtNanos != WHOLE;
@@ -78,7 +98,8 @@ public final class SeedSearch {
 
         @Override
         public Optional<Run> run(Scenario scenario, TraceSink events) {
-            ImmutableLongArray aim = isAimed ? Aim.times(scenario, events) : ImmutableLongArray.of();
+            ImmutableLongArray aim =
+                    isAimed ? Aim.times(scenario, events, new BusyWrites(scenario, events)) : ImmutableLongArray.of();
             Optional<Run> shortened =
                     mayStopEarly(scenario) ? run(scenario, aim, events, new EarlyStop()) : run(scenario, aim, events);
             // A gap in the evidence can still take back the failure that has ended a run. Its last state then must not
@@ -87,37 +108,48 @@ public final class SeedSearch {
         }
 
         private Optional<Run> run(Scenario scenario, ImmutableLongArray aim, TraceSink events, TraceSink... stops) {
-            TraceSink[] listeners = ObjectArrays.concat(events, stops);
+            Scenario aimed = Aim.at(scenario, aim);
+            BusyWrites ofDrawn = new BusyWrites(aimed, events);
+            BusyWrites ofPlan = new BusyWrites(plan.in(scenario), events);
             Evidence.Endings endings = new Evidence.Endings();
             Activity.Counter activity = new Activity.Counter();
             int planned = scenario.faults().entries().size();
             RunResult ended = scenario.hasPrograms()
                     ? ScenarioRun.evaluate(
-                            Aim.at(scenario, aim),
+                            aimed,
                             planned,
-                            Lists.asList(endings, activity, listeners).toArray(TraceSink[]::new))
-                    : ScenarioRun.evaluate(scenario, ObjectArrays.<TraceSink>concat(activity, listeners));
+                            Stream.concat(Stream.of(endings, activity, events, ofDrawn), Stream.of(stops))
+                                    .toArray(TraceSink[]::new))
+                    : ScenarioRun.evaluate(scenario, activity, events);
             boolean isCut = EarlyStop.hasCutRun(List.of(stops));
             return Judgement.of(
                             scenario,
                             ended,
                             isCut ? PlanAlone.NONE : plan,
-                            alone -> ScenarioRun.evaluate(alone, events))
+                            alone -> ScenarioRun.evaluate(alone, events, ofPlan))
                     .map(judgement -> new Run(
                             judgement.countsAs(),
                             judgement.faults(),
                             judgement.withoutRandomFaults(),
                             activity.of(ended),
                             Failure.of(judgement.decisive()).stream().collect(ImmutableList.toImmutableList()),
-                            ImmutableLongArray.copyOf(
-                                    Stream.of(ClientRequest.Outcome.values()).mapToLong(ended::requests)),
+                            requestsOf(ended),
                             Evidence.of(judgement, scenario, endings),
                             judgement.decisive().warnings(),
                             IgnoredSettings.in(judgement.decisive().sections()),
                             judgement.decisive().digest(),
                             aim,
-                            isCut ? ended.virtualNanos() : WHOLE));
+                            isCut ? ended.virtualNanos() : WHOLE,
+                            false))
+                    .or(() -> ofDrawn.reason()
+                            .or(ofPlan::reason)
+                            .map(reason -> Run.busy(reason, ended, activity.of(ended), aim)));
         }
+    }
+
+    private static ImmutableLongArray requestsOf(RunResult result) {
+        return ImmutableLongArray.copyOf(
+                Stream.of(ClientRequest.Outcome.values()).mapToLong(result::requests));
     }
 
     /**
@@ -139,6 +171,9 @@ public final class SeedSearch {
 
     private final SortedMap<Long, Failure> failures = new TreeMap<>();
     private long begun;
+
+    /** The index of the first seed that has failed or was too busy. A search ends there. */
+    private long firstFinding = Long.MAX_VALUE;
 
     public SeedSearch(Hunt hunt) {
         this.hunt = hunt;
@@ -171,7 +206,7 @@ public final class SeedSearch {
     }
 
     /** The next indexes. Batches grow at first, since the search may end soon. */
-    private ImmutableList<Long> batch(RunExecutor executor) {
+    private synchronized ImmutableList<Long> batch(RunExecutor executor) {
         long first = begun;
         begun += Math.min(1 + first / executor.jobs(), executor.batchSize(hunt.seeds() - first));
         return LongStream.range(first, begun).boxed().collect(ImmutableList.toImmutableList());
@@ -180,10 +215,13 @@ public final class SeedSearch {
     private synchronized void add(long index, Run run) {
         runs.put(index, run);
         run.failed().forEach(failure -> failures.put(index, failure));
+        if (run.isBusy() || !run.failed().isEmpty()) {
+            firstFinding = Math.min(firstFinding, index);
+        }
     }
 
     private synchronized boolean isFound() {
-        return hunt.isSearch() && !failures.isEmpty();
+        return hunt.isSearch() && firstFinding != Long.MAX_VALUE;
     }
 
     /** The progress of the search, such as {@code 12 of 300 seeds, 1 failed}. */
@@ -212,7 +250,7 @@ public final class SeedSearch {
 
     /** The result of the seeds that have run so far. */
     public synchronized Hunt.Result result() {
-        long end = isFound() ? failures.firstKey() + 1 : hunt.seeds();
+        long end = isFound() ? firstFinding + 1 : hunt.seeds();
         SortedMap<Long, Run> counted = runs.headMap(end);
         ImmutableSetMultimap<String, Evidence.Ending> ending =
                 Evidence.ending(counted.values().stream().map(Run::evidence));
@@ -239,7 +277,13 @@ public final class SeedSearch {
                         .flatMap(run -> run.ignored().stream())
                         .distinct()
                         .collect(ImmutableList.toImmutableList()),
-                samples(counted));
+                samples(Maps.filterValues(counted, run -> !run.isBusy())),
+                seeds(Maps.filterValues(counted, Run::isBusy).keySet().stream()),
+                seeds(LongStream.range(0, Math.min(begun, end)).boxed().filter(index -> !runs.containsKey(index))));
+    }
+
+    private ImmutableList<Seed> seeds(Stream<Long> indexes) {
+        return indexes.map(hunt::seed).collect(ImmutableList.toImmutableList());
     }
 
     private static ImmutableSortedMap<Long, String> open(
@@ -257,8 +301,9 @@ public final class SeedSearch {
     }
 
     /** Repeating them adds a twentieth to a hunt at most, apart from the first. */
-    private ImmutableList<Seed> samples(SortedMap<Long, Run> counted) {
-        return Stream.concat(failures.keySet().stream().limit(1), counted.keySet().stream())
+    private ImmutableList<Seed> samples(Map<Long, Run> counted) {
+        return Stream.concat(
+                        failures.keySet().stream().limit(1).filter(counted::containsKey), counted.keySet().stream())
                 .distinct()
                 .limit(Math.min(SAMPLES_MAX, 1 + counted.size() / SAMPLES_MAX))
                 .map(hunt::seed)

@@ -133,7 +133,7 @@ class AnswerOfHuntIT {
                 .valid("s.yaml", Overrides.none())
                 .orThrow();
 
-        RunResult result = ScenarioRun.evaluate(scenario, new EventBudget(100));
+        RunResult result = ScenarioRun.evaluate(scenario, EventBudget.farAbove(100));
 
         assertEquals(Optional.empty(), RunExecutor.complete(result));
         assertTrue(result.events() < 3000, result.events() + " events");
