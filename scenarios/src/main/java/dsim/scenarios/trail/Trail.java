@@ -179,7 +179,7 @@ public final class Trail {
                         Ascii.truncate(
                                 step.node().host() + ": "
                                         + ((ProgramObservation.Output) step.subject())
-                                                .line()
+                                                .shown()
                                                 .replace('\t', ' '),
                                 3 * WIDTH,
                                 "..."),

@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
 import dsim.scenarios.program.LinePattern;
+import dsim.scenarios.program.ShownLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -45,7 +46,7 @@ final class NearestLines {
         if (whole.isBlank()) {
             return;
         }
-        String line = Ascii.truncate(whole, QUOTED, "...");
+        String line = Ascii.truncate(ShownLine.folded(whole), QUOTED, "...");
         Set<Integer> pairs = pairs(line);
         double likeness = 2.0 * Sets.intersection(wanted, pairs).size() / (wanted.size() + pairs.size());
         Predicate<Near> isAlike = near -> DIGITS.removeFrom(near.line).equals(DIGITS.removeFrom(line));
