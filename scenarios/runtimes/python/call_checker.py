@@ -108,26 +108,36 @@ class Run:
         self.cells: dict[str, str] = data["cells"]
         self._places: dict[str, dict[str, str]] = data["nodes"]
         self._duties: dict[str, tuple[float, _Verdict]] = {}
-        self._is_in_duty = False
+        self._caveats: dict[str, str] = {}
+        self._current_duty = ""
 
     @contextmanager
     def duty(self, name: str, points: float = 1) -> Iterator[None]:
         """Judges a named part of the check. Its failure ends only the block. Of several blocks, the worst counts."""
         name = _plain(name)
         known, earlier = self._duties.get(name, (points, _Verdict(PASSED)))
-        if not name or self._is_in_duty:
+        if not name or self._current_duty:
             raise ValueError("a duty needs a name, and cannot be inside another")
         if not 0 <= points < math.inf or points != known:
             raise ValueError(f"the points of '{name}' have to be 0 or more, and the same in all its blocks")
         verdict = _Verdict(PASSED)
-        self._is_in_duty = True
+        self._current_duty = name
         try:
             yield
         except (AssertionError, _Open) as error:
             verdict = _verdict(error)
         finally:
-            self._is_in_duty = False
-        self._duties[name] = points, _worst([earlier, verdict])
+            self._current_duty = ""
+        verdict = _worst([earlier, verdict])
+        if verdict.status == PASSED:
+            verdict = verdict._replace(reason=self._caveats.get(name, ""))
+        self._duties[name] = points, verdict
+
+    def unverified(self, what: str) -> None:
+        """Says beside the points of the current duty what could not be verified. The duty may still pass."""
+        if not self._current_duty:
+            raise ValueError("run.unverified has to be inside a duty")
+        self._caveats.setdefault(self._current_duty, f"not verified: {what}")
 
     def fail(self, reason: str, time: float | None = None, nodes: Iterable[str] = ()) -> NoReturn:
         """Fails the duty or the check, at a time of the run and at some nodes."""

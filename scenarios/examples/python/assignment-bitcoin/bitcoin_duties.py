@@ -168,18 +168,19 @@ class Client:
             if digest(block[:36] + root + block[68:76] + nonce) in self.printed:
                 yield root
 
-    def tampers(self) -> None:
+    def tampers(self) -> int:
+        """Returns the number of transactions in the block whose change the program has shown."""
         if not self.blocks:
             self.doubt_height()
             self.fail("gets no block, and so shows no change")
         known = {*self.hashes, *(each for b in self.blocks.values() for each in [b[ROOT], *transaction_ids(b)])}
         unknown = sorted(each for each in hashes_in(self.report) if each not in known and each[::-1] not in known)
         doubt = "prints no hash that the checker can compute from the header and another printed merkle root"
-        for block in self.blocks.values():
+        for block in sorted(self.blocks.values(), key=lambda each: -len(transaction_ids(each))):
             ids = transaction_ids(block)
             for root in self.changed_roots(block, unknown):
                 if any(merkle_root([*ids[:i], new, *ids[i + 1 :]]) == root for new in unknown for i in range(len(ids))):
-                    return
+                    return len(ids)
                 doubt = "prints a new merkle root and its block hash, but no transaction id that gives this root"
         asked = [frame.payload[-32:] for frame in self.sent if frame.command == "getdata"]
         if any(each not in self.heights and each[::-1] not in self.heights for each in asked):
@@ -187,6 +188,7 @@ class Client:
         elif len(unknown) <= 2 and self.is_understood():  # `unknown` has each hash in both byte orders
             self.fail("does not print both a new merkle root and a new block hash")
         self.run.leave_open(f"{self.node} {doubt}")
+        return 0
 
     def is_understood(self) -> bool:
         """Whether the report is empty, or shows hashes in a form that the checker can read, and in no shorter form."""
@@ -213,6 +215,7 @@ def check(run: Any) -> None:
         run.leave_open("the program has sent nothing to the peer: check its arguments, and a built-in host")
     hashes = chain(run)
     clients = [Client(run, node, hashes) for node in run.nodes]
+    sizes = []
     for client in clients:
         with run.duty("handshake", POINTS["handshake"]):
             client.shakes_hands()
@@ -222,4 +225,7 @@ def check(run: Any) -> None:
         with run.duty("tampers", POINTS["tampers"]):
             if not client.blocks:
                 doubt_argument(run, clients)
-            client.tampers()
+            sizes.append(client.tampers())
+    if set(sizes) == {1}:
+        with run.duty("tampers", POINTS["tampers"]):
+            run.unverified("the new merkle root, since any hash passes as id and root in a block with one transaction")

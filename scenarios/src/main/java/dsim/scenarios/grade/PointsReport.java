@@ -1,6 +1,7 @@
 package dsim.scenarios.grade;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Column;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.scenarios.program.Duty;
@@ -32,14 +33,15 @@ final class PointsReport {
                 .numbers("", "points", mark -> Duty.shown(of(mark).points(Status.PASS)))
                 .numbers("", "open", mark -> Duty.shown(of(mark).points(Status.VACUOUS)))
                 .numbers("", "of", mark -> Duty.shown(of(mark).possible()));
-        return DistinctNames.ofColumns(withDuties(table).build());
+        return DistinctNames.ofColumns(withRemarks(withDuties(table)).build());
     }
 
     /** Adds the columns for CSV and JSON, if there are duties. */
     Table.Columns<Mark> addTo(Table.Columns<Mark> data) {
         return duties.isEmpty()
                 ? data
-                : withDuties(data.numbers("points", "points", mark -> Duty.shown(of(mark).points(Status.PASS)))
+                : withRemarks(withDuties(data.numbers(
+                                        "points", "points", mark -> Duty.shown(of(mark).points(Status.PASS)))
                                 .numbers(
                                         "openPoints",
                                         "open points",
@@ -48,7 +50,7 @@ final class PointsReport {
                         .words(
                                 "withVariation",
                                 "with a variation",
-                                mark -> mark.varied().map(Mark.Varied::toString).orElse(""));
+                                mark -> mark.varied().map(Mark.Varied::toString).orElse("")));
     }
 
     private Table.Columns<Mark> withDuties(Table.Columns<Mark> table) {
@@ -60,6 +62,12 @@ final class PointsReport {
                     mark -> of(mark).find(duty.id()).map(PointsReport::cell));
         }
         return table;
+    }
+
+    private Table.Columns<Mark> withRemarks(Table.Columns<Mark> table) {
+        return marks.stream().allMatch(mark -> of(mark).unverified().isEmpty())
+                ? table
+                : table.with(Column.below("unverified", "unverified"), mark -> of(mark).unverified());
     }
 
     private static Object cell(Duty duty) {

@@ -82,8 +82,11 @@ record Score(ImmutableList<Duty> duties) {
                 Outcomes.of(mark.runs(), outcome, run -> run.summary().faults());
         return switch (outcomes.verdict(Outcomes.Demand.EVERY_RUN)) {
             case PASS ->
-                results.get(mark.obstacle().isPresent() ? RunOutcome.VACUOUS : RunOutcome.PASS)
-                        .get(0);
+                mark.obstacle().isPresent()
+                        ? results.get(RunOutcome.VACUOUS).get(0)
+                        : Collections.min(
+                                results.get(RunOutcome.PASS),
+                                Comparator.comparing(passed -> passed.reason().isEmpty()));
             case FAIL -> results.get(RunOutcome.FAIL).get(0);
             default ->
                 results.get(RunOutcome.VACUOUS).stream()
@@ -116,6 +119,14 @@ record Score(ImmutableList<Duty> duties) {
     /** The points of the duties with a result. */
     BigDecimal points(Status status) {
         return sum(duties.stream().filter(duty -> duty.status() == status));
+    }
+
+    /** What the checkers could not verify in the duties that have earned their points; empty if they have named nothing. */
+    String unverified() {
+        return duties.stream()
+                .filter(duty -> duty.status() == Status.PASS && !duty.reason().isEmpty())
+                .map(duty -> duty.name() + ": " + duty.reason())
+                .collect(Collectors.joining("; "));
     }
 
     BigDecimal possible() {

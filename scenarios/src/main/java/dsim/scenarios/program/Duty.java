@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param id tells it from the other duties of the class
  * @param name its name in reports, which other duties may have too
  * @param status passed, failed, or vacuous if it is open
- * @param reason why it has not passed
+ * @param reason why it has not passed, or what a checker could not verify although it has passed
  * @param atNanos when it has failed, if that is known
  * @param nodes where it has failed
  */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,5 +186,9 @@ class LabsIT {
                 Files.readString(lab.directory().resolve("lab/class.csv")) + "listed,1291.0\nassigned,546\nwide,１７０\n");
 
         assertEquals(expected, marks("handshake", "fetches", "tampers"));
+        Map<String, String> remarks = new Marks(lab.directory().resolve("m.csv")).columns("unverified");
+        assertEquals(
+                Set.of("own", "listed"),
+                Maps.filterValues(remarks, remark -> !remark.isEmpty()).keySet());
     }
 }
