@@ -1,5 +1,7 @@
 package dsim.scenarios.compile;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.check.Trigger;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
@@ -30,6 +32,16 @@ public final class Triggers {
         return word.equals("start")
                 || word.equals("calm")
                 || faults.entries().stream().anyMatch(entry -> mayCause(entry, word));
+    }
+
+    /** The event after which a check sets its deadline, if no planned fault causes that event. */
+    static Optional<Trigger> unplannedEvent(ExpectationSpec spec, FaultSchedule faults) {
+        FaultSchedule planned =
+                new FaultSchedule(ImmutableList.copyOf(Iterables.filter(faults.entries(), fault -> !fault.isRandom())));
+        return spec instanceof ExpectationSpec.Eventually claim
+                        && !mayHappen(claim.after().word(), planned)
+                ? Optional.of(claim.after())
+                : Optional.empty();
     }
 
     /** The times at which these faults start a deadline. */

@@ -9,6 +9,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
+import dsim.check.Trigger;
 import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Section;
@@ -16,6 +17,7 @@ import dsim.document.Value;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Chaos;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -31,10 +34,14 @@ import java.util.stream.IntStream;
  *
  * @param checks the checks that were {@linkplain SetAside set aside}
  * @param deadlines the checks whose deadlines were judged only after random faults had moved them
+ * @param unplanned the events, such as {@code crash}, that start one of these deadlines, but that only random faults cause
  * @param faults the kinds of faults that a storm has left out, by the algorithms that do not tolerate them
  */
 public record Untested(
-        ImmutableSet<String> checks, ImmutableSet<String> deadlines, ImmutableSetMultimap<String, FaultKind> faults) {
+        ImmutableSet<String> checks,
+        ImmutableSet<String> deadlines,
+        ImmutableSet<String> unplanned,
+        ImmutableSetMultimap<String, FaultKind> faults) {
 
     public static final Untested NOTHING = of(SetAside.NONE);
 
@@ -42,7 +49,7 @@ public record Untested(
 
     /** For a command that draws no random faults. */
     public static Untested of(SetAside setAside) {
-        return new Untested(setAside.checks(), ImmutableSet.of(), ImmutableSetMultimap.of());
+        return new Untested(setAside.checks(), ImmutableSet.of(), ImmutableSet.of(), ImmutableSetMultimap.of());
     }
 
     /** For a single run. */
@@ -54,15 +61,23 @@ public record Untested(
     public static Untested of(ParseResult reading, List<Integer> judgedAlone) {
         Scenario scenario = reading.orThrow();
         long overAt = endOfRandomFaults(scenario);
+        boolean hasRandomFaults = scenario.chaos().isPresent() || overAt > 0;
+        Function<ExpectationSpec, Optional<Trigger>> unplanned =
+                claim -> Triggers.unplannedEvent(claim, scenario.faults()).filter(any -> hasRandomFaults);
         return new Untested(
                 reading.setAside().checks(),
                 IntStream.range(0, scenario.claims().size())
                         .filter(position -> !judgedAlone.contains(position))
                         .mapToObj(scenario.claims()::get)
-                        .filter(claim -> Triggers.firstInPlan(claim, scenario.faults())
-                                .filter(begin -> begin < overAt)
-                                .isPresent())
+                        .filter(claim -> unplanned.apply(claim).isPresent()
+                                || Triggers.firstInPlan(claim, scenario.faults())
+                                        .filter(begin -> begin < overAt)
+                                        .isPresent())
                         .map(ExpectationText::of)
+                        .collect(ImmutableSet.toImmutableSet()),
+                scenario.claims().stream()
+                        .flatMap(claim -> unplanned.apply(claim).stream())
+                        .map(Trigger::word)
                         .collect(ImmutableSet.toImmutableSet()),
                 scenario.chaos()
                         .filter(Chaos::keepsToAssumptions)
@@ -104,6 +119,7 @@ public record Untested(
         return new Untested(
                 Sets.union(checks, other.checks).immutableCopy(),
                 Sets.union(deadlines, other.deadlines).immutableCopy(),
+                Sets.union(unplanned, other.unplanned).immutableCopy(),
                 ImmutableSetMultimap.<String, FaultKind>builder()
                         .putAll(faults)
                         .putAll(other.faults)
@@ -129,7 +145,10 @@ public record Untested(
         if (!deadlines.isEmpty()) {
             parts.add((deadlines.size() == 1 ? "the original deadline of " : "the original deadlines of ")
                     + named(Lists.transform(deadlines.asList(), check -> "'" + check + "'"))
-                    + ", which the random faults have moved");
+                    + ", which the random faults have moved"
+                    + (unplanned.isEmpty()
+                            ? ""
+                            : " (add a planned " + String.join(" and ", unplanned) + " to 'faults')"));
         }
         if (!faults.isEmpty()) {
             parts.add((kinds().size() == 1 ? "the fault " : "the faults ") + String.join(", ", kinds())

@@ -2,6 +2,8 @@ package dsim.scenarios.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
@@ -10,9 +12,12 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +97,45 @@ class PlanAloneTest {
 
         assertEquals(exitCode == 0 ? List.of(DEADLINE) : null, report.get("movedDeadlines"));
         assertEquals(List.of("pause", "cut", "partition", "loss", "slow", "reorder"), report.get("faultsLeftOut"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run s.yaml", "sweep s.yaml --seeds 1..2", "hunt s.yaml --seeds 1..2"})
+    void listsADeadlineThatOnlyRandomCrashesStart(String command) throws BrokenRecordException {
+        Map<?, ?> report = json(0, command + " --set faults=");
+
+        assertEquals(List.of(DEADLINE), report.get("movedDeadlines"));
+        assertTrue(String.valueOf(report.get("answer")).contains("planned crash"));
+    }
+
+    /** The program is late only with some seeds. The random pauses end so late that they would hide that. */
+    @Test
+    @Tag("proof")
+    void aGradeFailsTheSameSeedsWithAndWithoutRandomFaults() throws IOException, BrokenRecordException {
+        PythonLab.assumePython();
+        lab.write(
+                "ann/a.py",
+                "import random, time\ntime.sleep(random.choice([1, 1, 3]))\nprint('ready')\ntime.sleep(99)");
+        lab.write("s.yaml", """
+                stop: {at: 20s}
+                nodes: {a: {python: a.py, folder: ann}}
+                chaos: {kinds: [pause], from: 5s, for: 1s}
+                expect: [{finally: {prints: ready}, points: 3}, {eventually: {prints: ready}, within: 2s, points: 7}]
+                """);
+        List<List<String>> marks = new ArrayList<>();
+
+        for (String option : List.of("--set chaos=", "--html m.html")) {
+            Map<?, ?> report = json(1, "grade s.yaml ann --seeds 1..8 --no-variations " + option);
+            Map<?, ?> row = (Map<?, ?>) ((List<?>) Objects.requireNonNull(report.get("students"))).get(0);
+            marks.add(Stream.of("points", "failedSeeds", "firstSeed")
+                    .map(field -> String.valueOf(row.get(field)))
+                    .toList());
+        }
+
+        assertEquals(marks.get(0), marks.get(1));
+        assertEquals("3", marks.get(1).get(0));
+        assertNotEquals("8", marks.get(1).get(1));
+        json(1, "run m-ann.yaml");
     }
 
     /** Both programs print their line long before the storm is over, but only one prints it in time. */
