@@ -6,6 +6,7 @@ import dsim.document.Numbers;
 import dsim.reports.stats.StopRule;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -80,7 +81,11 @@ record LossConclusion(List<LossResult> rivals) {
                         rivals.stream().noneMatch(other -> one.agreedShare().isClearlyBelow(other.agreedShare())))
                 .toList();
         return "At " + rivals.get(0).trial().lossText() + " loss, "
-                + (unbeaten.size() == 1 ? unbeaten.get(0).name() : "no election clearly") + " agrees longest.";
+                + switch (unbeaten.size()) {
+                    case 1 -> unbeaten.get(0).name() + " agrees longest.";
+                    case 2 -> unbeaten.get(0).name() + " and " + unbeaten.get(1).name() + " agree longest.";
+                    default -> "no election clearly agrees longest.";
+                };
     }
 
     /** An election that gives up early is cheap, so only an election that is shown to be reliable can beat another. */
@@ -88,18 +93,27 @@ record LossConclusion(List<LossResult> rivals) {
         List<LossResult> reliable = rivals.stream()
                 .filter(result -> result.agreed().low() >= RELIABLE_SHARE)
                 .toList();
-        List<String> unbeaten = rivals.stream()
-                .filter(one -> one.agreed().high() >= RELIABLE_SHARE)
-                .filter(one ->
-                        reliable.stream().noneMatch(other -> other.messages().isClearlyBelow(one.messages())))
-                .map(LossResult::name)
+        List<LossResult> candidates = rivals.stream()
+                .filter(result -> result.agreed().high() >= RELIABLE_SHARE)
                 .toList();
-        if (unbeaten.isEmpty()) {
+        if (candidates.isEmpty()) {
             return "No election reaches agreement within " + LossTrial.LIMIT_SECONDS + "\u00a0s " + RELIABLY + ".";
         } else if (reliable.isEmpty()) {
             return runs() + " seeds are too few to show that an election reaches agreement " + RELIABLY + ".";
         }
-        return "The cheapest way to a first agreement " + RELIABLY + " is " + String.join(" or ", unbeaten)
-                + (unbeaten.size() > 1 ? " (too close to tell)." : ".");
+        return "Of the elections that agree " + RELIABLY + ", the cheapest is "
+                + cheapest(candidates, reliable, LossResult::messages) + " until the first agreement, and "
+                + cheapest(candidates, reliable, LossResult::totalMessages) + " over " + LossTrial.LIMIT_SECONDS
+                + "\u00a0s.";
+    }
+
+    private static String cheapest(
+            List<LossResult> candidates, List<LossResult> reliable, Function<LossResult, RunMean> cost) {
+        List<String> unbeaten = candidates.stream()
+                .filter(one ->
+                        reliable.stream().noneMatch(other -> cost.apply(other).isClearlyBelow(cost.apply(one))))
+                .map(LossResult::name)
+                .toList();
+        return String.join(" or ", unbeaten) + (unbeaten.size() > 1 ? " (too close to tell)" : "");
     }
 }
