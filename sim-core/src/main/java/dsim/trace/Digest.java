@@ -109,7 +109,7 @@ public final class Digest implements TraceSink {
 
     private long fingerprintOfMessage(Object message) {
         if (message != lastMessage) {
-            Object covered = Digested.of(message);
+            Object covered = message instanceof Extended extended ? extended.earlierForm() : Digested.of(message);
             if (covered.getClass() != type) {
                 type = covered.getClass();
                 schema = Schema.of(type);

@@ -211,6 +211,8 @@ public final class Chord implements AlgorithmProvider {
                                         "nodes: {node: {run: chord, params: {transport: stream, answer-within: 10s}}}")
                                 .observer(request -> new LiveMember(request.config())))
                 .revision(3, "a newcomer of a course's dialect does not wait for its own update")
+                .revision(4, "keys with the same identifier keep their own values")
+                .revision(5, "with short identifiers, a removal names its key", "messages.by-type", "messages.bytes")
                 .build();
     }
 

@@ -20,6 +20,7 @@ import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.trace.TraceEvent;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 public final class LiveChord implements AdvisingObserver {
 
     private static final int KEYS_SHOWN = 3;
+    private static final int LONG_BITS = 128;
 
     private final Address node;
     private final WireFormat format;
@@ -105,7 +107,11 @@ public final class LiveChord implements AdvisingObserver {
                                 : progress.keys() == 0 ? "the table has no rows" : "done",
                         ImmutableList.<Section>builder()
                                 .addAll(sections())
-                                .add(shortAnswer())
+                                .add(Answer.in(List.of(
+                                        shortAnswer(),
+                                        Answer.of(
+                                                answer.map(this::identifier).orElse(""),
+                                                format.collisionWarning(storedKeys)))))
                                 .build(),
                         Optional.empty(),
                         ImmutableList.of()));
@@ -126,6 +132,24 @@ public final class LiveChord implements AdvisingObserver {
         }
         return answer.map(one -> request(one).answer(/* linesMax= */ 2).showing(value(one.answer())))
                 .orElseGet(Answer::of);
+    }
+
+    /** The answer of a node does not say how many bits its ring uses, but a long identifier of the owner shows that it uses the default. */
+    private String identifier(Answered answered) {
+        boolean knowsBits = format.bits().isPresent()
+                || format.isOfCourse()
+                || answered.answer()
+                        .owner()
+                        .filter(owner -> owner.id().bitLength() > LONG_BITS)
+                        .isPresent();
+        if (!knowsBits) {
+            return "To see the key's identifier, add the ring's --bits.";
+        }
+        return "The key hashes to the identifier " + Peer.text(format.space().hash(answered.key()))
+                + answered.answer()
+                        .owner()
+                        .map(owner -> ", and its owner has the identifier " + owner)
+                        .orElse("") + ".";
     }
 
     private RequestTable request(Answered answered) {

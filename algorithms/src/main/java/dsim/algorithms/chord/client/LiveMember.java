@@ -74,7 +74,7 @@ public final class LiveMember implements AdvisingObserver {
     @Override
     public Optional<String> note() {
         int bits = config.format().space().bits();
-        return bits < Integer.SIZE
+        return config.format().isOfCourse() && bits < Integer.SIZE
                 ? Optional.of(
                         "with " + bits + " bits, different keys may get the same identifier, and then share one value")
                 : Optional.empty();

@@ -10,7 +10,6 @@ import dsim.document.Column;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,17 +55,36 @@ final class FingerTables implements TraceSink {
         return member.address().name() + " (" + member + ")";
     }
 
-    /**
-     * Consecutive fingers with the same member share a row, because most of 160 fingers are the successor. If identifiers are long, a row
-     * shows only its first start.
-     */
-    private Table table(Linked member, String title, String heading) {
+    /** Consecutive fingers that point at the same member, counted from 0, without {@code end}. */
+    record Span(int first, int end, Peer finger) {
+        String numbers() {
+            return (first + 1) + (end == first + 1 ? "" : " to " + end);
+        }
+    }
+
+    List<Span> spans(Linked member) {
         Peer self = member.self();
         IdSpace space = config.format().space();
         List<Peer> known = new ArrayList<>(fingersOf(self));
         known.add(self);
         member.successors().stream().limit(1).forEach(known::add); // it is not reported if it is the only finger
         known.sort(Comparator.comparing(Peer::id));
+        List<Span> spans = new ArrayList<>();
+        int first = 0;
+        while (first < space.bits()) {
+            Peer finger = space.owner(space.fingerStart(self.id(), first), known);
+            int reach = space.distance(self.id(), finger.id()).bitLength();
+            int end = reach > first ? reach : space.bits();
+            spans.add(new Span(first, end, finger));
+            first = end;
+        }
+        return spans;
+    }
+
+    /** Each span has one row, because most of 160 fingers are the successor. If identifiers are long, a row shows only its first start. */
+    private Table table(Linked member, String title, String heading) {
+        Peer self = member.self();
+        IdSpace space = config.format().space();
         Table.Builder table = Table.titled(
                 "fingers",
                 title,
@@ -75,23 +93,18 @@ final class FingerTables implements TraceSink {
                 Column.words("", "start"),
                 Column.words("id", "member"),
                 Column.words("address", "address"));
-        int first = 0;
-        while (first < space.bits()) {
-            BigInteger start = space.fingerStart(self.id(), first);
-            Peer finger = space.owner(start, known);
-            int reach = space.distance(self.id(), finger.id()).bitLength();
-            int end = reach > first ? reach : space.bits();
-            String numbers = (first + 1) + (end == first + 1 ? "" : " to " + end);
-            String starts = IntStream.range(first, space.bits() <= RingReport.SHORT_BITS ? end : first + 1)
+        for (Span span : spans(member)) {
+            Peer finger = span.finger;
+            String starts = IntStream.range(
+                            span.first, space.bits() <= RingReport.SHORT_BITS ? span.end : span.first + 1)
                     .mapToObj(k -> Peer.text(space.fingerStart(self.id(), k)))
                     .collect(Collectors.joining(", "));
             table.row(
-                    numbers,
-                    Peer.text(start),
+                    span.numbers(),
+                    Peer.text(space.fingerStart(self.id(), span.first)),
                     starts,
                     finger.toString(),
                     finger.equals(self) ? "this node" : finger.address().name());
-            first = end;
         }
         return table.build();
     }

@@ -3,6 +3,8 @@ package dsim.algorithms.chord.metrics;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
@@ -31,7 +33,7 @@ final class KeyTables implements TraceSink {
 
     private final ChordConfig config;
     private final Map<Peer, TreeSet<BigInteger>> held = new HashMap<>();
-    private final Map<BigInteger, String> keys = new HashMap<>();
+    private final SetMultimap<BigInteger, String> keys = LinkedHashMultimap.create();
 
     KeyTables(ChordConfig config) {
         this.config = config;
@@ -41,9 +43,12 @@ final class KeyTables implements TraceSink {
     public void on(TraceEvent event) {
         if (event.subject() instanceof Operation.Write write) {
             keys.put(config.idOf(write.key()), write.key());
+        } else if (event.subject() instanceof Operation.Remove remove
+                && keys.get(config.idOf(remove.key())).size() > 1) {
+            keys.remove(config.idOf(remove.key()), remove.key());
         } else if (event.subject() instanceof Envelope envelope) {
             entriesIn(envelope.body()).stream()
-                    .filter(entry -> !entry.key().isEmpty())
+                    .filter(entry -> !entry.key().isEmpty() && !entry.isRemoved())
                     .forEach(entry -> keys.put(entry.id(), entry.key()));
         } else if (event.subject() instanceof Stored stored) {
             heldBy(stored.self()).add(stored.id());
@@ -76,7 +81,11 @@ final class KeyTables implements TraceSink {
                         "",
                         title,
                         Iterables.limit(Iterables.concat(ids.tailSet(from, false), ids.headSet(from, true)), ROWS_MAX))
-                .words("", "key", id -> Ascii.truncate(keys.getOrDefault(id, "–"), KEY_LENGTH_MAX, "…"))
+                .words(
+                        "",
+                        "key",
+                        id -> Ascii.truncate(
+                                keys.containsKey(id) ? String.join(", ", keys.get(id)) : "–", KEY_LENGTH_MAX, "…"))
                 .words("", "id", Peer::text)
                 .words("", "as", id -> role(member, id))
                 .build();

@@ -55,6 +55,10 @@ public final class RequestTable {
         }
     }
 
+    List<String> keys() {
+        return rows.stream().map(row -> row.request.key()).toList();
+    }
+
     boolean isEmpty() {
         return rows.isEmpty();
     }
@@ -117,6 +121,10 @@ public final class RequestTable {
         return Table.of("chordRequests", title, shown)
                 .words("request", "request", row -> row.request.request())
                 .words("key", "", row -> row.request.key())
+                .words(
+                        "id",
+                        "",
+                        row -> row.id.filter(any -> row.request.keys() == 1).map(Peer::text))
                 .numbers("keys", "", row -> row.request.keys())
                 .words("", "key", RequestTable::key)
                 .words("result", "result", row -> result(row.request))

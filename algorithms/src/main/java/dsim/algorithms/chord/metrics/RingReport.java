@@ -58,6 +58,7 @@ public final class RingReport implements ReportObserver {
     /** The last lookup of each length. */
     private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
 
+    private final LastJoin lastJoin = new LastJoin();
     private int crashes;
 
     public RingReport(ChordConfig config) {
@@ -71,6 +72,7 @@ public final class RingReport implements ReportObserver {
     public void on(TraceEvent event) {
         ring.on(event);
         fingers.on(event);
+        lastJoin.on(event);
         statistics.on(event);
         if (event.subject() instanceof Linked linked) {
             origins.putIfAbsent(event.node(), linked.self());
@@ -123,9 +125,12 @@ public final class RingReport implements ReportObserver {
                 .get(lookup.map(shown -> members.indexOf(shown.self())).orElse(0));
         Table fingerTable = fingers.of(example);
         Answer summary = Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords());
+        String join =
+                config.begin() == ChordConfig.Beginning.EMPTY ? lastJoin.inWords(ring, fingers, this::nameWithId) : "";
+        String collisions = requests.isEmpty() ? "" : config.format().collisionWarning(requests.keys());
         // Crashes add a timeline, an empty line, and often a sentence about refused requests.
-        int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2);
-        sections.add(requests.table(), fingerTable, requests.answer(room), Answer.of(state()));
+        int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2) - (join.isEmpty() ? 0 : 1);
+        sections.add(requests.table(), fingerTable, requests.answer(room), Answer.of(join, state(), collisions));
         if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
             return sections.add(summary).build();
         }

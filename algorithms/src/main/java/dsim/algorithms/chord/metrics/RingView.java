@@ -1,8 +1,10 @@
 package dsim.algorithms.chord.metrics;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
+import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
 import dsim.algorithms.chord.protocol.ChordObservation.Left;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
@@ -26,7 +28,10 @@ import java.util.TreeMap;
 public final class RingView implements TraceSink {
 
     private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
-    private final Map<BigInteger, Set<BigInteger>> entries = new HashMap<>();
+
+    /** For each member, the identifiers that it holds, each as often as it has keys. */
+    private final Map<BigInteger, Multiset<BigInteger>> entries = new HashMap<>();
+
     private final Set<Address> nodes = new HashSet<>();
     private long changes;
 
@@ -38,11 +43,13 @@ public final class RingView implements TraceSink {
         } else if (event.subject() instanceof Left left) {
             remove(left.self().id());
         } else if (event.subject() instanceof Stored stored) {
-            entries.computeIfAbsent(stored.self().id(), first -> new HashSet<>())
-                    .add(stored.id());
+            heldBy(stored.self().id()).setCount(stored.id(), 1);
+            changes++;
+        } else if (event.subject() instanceof ChordObservation.IdentifierShared shared) {
+            heldBy(shared.self().id()).setCount(shared.id(), shared.keys());
             changes++;
         } else if (event.subject() instanceof Dropped dropped) {
-            entries.getOrDefault(dropped.self().id(), new HashSet<>()).remove(dropped.id());
+            heldBy(dropped.self().id()).setCount(dropped.id(), 0);
             changes++;
         } else if (event.kind() == TraceEvent.Kind.START) {
             nodes.add(event.node());
@@ -55,6 +62,10 @@ public final class RingView implements TraceSink {
                     .toList()
                     .forEach(this::remove);
         }
+    }
+
+    private Multiset<BigInteger> heldBy(BigInteger member) {
+        return entries.computeIfAbsent(member, first -> HashMultiset.create());
     }
 
     private void remove(BigInteger id) {
@@ -83,7 +94,7 @@ public final class RingView implements TraceSink {
 
     /** The identifiers of the entries that a member holds. */
     Set<BigInteger> entriesOf(BigInteger member) {
-        return Collections.unmodifiableSet(entries.getOrDefault(member, ImmutableSet.of()));
+        return Collections.unmodifiableSet(heldBy(member).elementSet());
     }
 
     /** The first live member at or behind an identifier, which owns it. */
@@ -105,10 +116,11 @@ public final class RingView implements TraceSink {
     public Measurement load() {
         Map<BigInteger, Integer> load = new HashMap<>();
         members.keySet().forEach(member -> load.put(member, 0));
-        members.keySet().stream()
-                .flatMap(member -> entriesOf(member).stream())
-                .distinct()
-                .forEach(key -> load.merge(owner(key).orElseThrow().id(), 1, Integer::sum));
+        Map<BigInteger, Integer> keys = new HashMap<>();
+        members.keySet()
+                .forEach(member ->
+                        heldBy(member).entrySet().forEach(id -> keys.merge(id.getElement(), id.getCount(), Math::max)));
+        keys.forEach((id, count) -> load.merge(owner(id).orElseThrow().id(), count, Integer::sum));
         double[] owned = load.values().stream()
                 .mapToDouble(Integer::doubleValue)
                 .sorted()

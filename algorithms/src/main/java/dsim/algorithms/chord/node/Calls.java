@@ -7,6 +7,7 @@ import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.chord.protocol.Removal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -90,7 +91,7 @@ public final class Calls {
     }
 
     private void send(Address to, Envelope request) {
-        boolean isPassedOn = request.body() instanceof Body.Store || request.body() instanceof Body.Delete;
+        boolean isPassedOn = request.body() instanceof Body.Store || request.body() instanceof Removal;
         context.setTimer(
                 new Timer.Silence(request.call()),
                 isPassedOn ? answerWithin.multipliedBy(COPIES_PATIENCE) : answerWithin);

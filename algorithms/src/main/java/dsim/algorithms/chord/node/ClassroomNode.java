@@ -12,17 +12,16 @@ import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordMessage.Request;
 import dsim.algorithms.chord.protocol.ChordObservation;
-import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Joined;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
 import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
-import dsim.algorithms.chord.protocol.ChordObservation.Stored;
 import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.chord.protocol.Removal;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -58,7 +56,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
     private final Calls calls;
     private final Peer self;
     private final Peer[] fingers;
-    private final Map<BigInteger, Entry> entries = new TreeMap<>();
+    private final Entries entries;
     private Peer predecessor;
 
     /** The member that this one, as a newcomer, has asked last to update a finger. */
@@ -85,6 +83,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
                 config.format().isOfCourse(),
                 (request, onAnswer, onSilence) -> onRequest(request.body(), onAnswer, onSilence));
         this.self = self;
+        this.entries = new Entries(self, config.format(), context);
         this.fingers = new Peer[space.bits()];
         Arrays.fill(fingers, self);
         this.predecessor = self;
@@ -336,20 +335,22 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         } else if (body instanceof Body.UpdateFingerTable update) {
             updateFinger(update.newcomer(), update.finger(), onAnswer);
         } else if (body instanceof Body.Store store) {
-            store.entries().forEach(this::store);
+            store.entries().forEach(entries::put);
             onAnswer.accept(new Body.Done());
-        } else if (body instanceof Body.Delete delete) {
-            drop(delete.id());
+        } else if (body instanceof Removal removal) {
+            entries.remove(entries.slotOf(removal.entry()));
             onAnswer.accept(new Body.Done());
         } else if (body instanceof Body.Fetch fetch) {
             fetch(fetch, onAnswer);
+        } else if (body instanceof Body.FetchKey fetch) {
+            onAnswer.accept(new Body.Fetched(entries.get(new Entries.Slot(fetch.id(), fetch.key()))));
         } else if (body instanceof Body.Perform request) {
             perform(request.action(), onAnswer::accept);
         }
     }
 
     private void perform(Action action, Consumer<Body.Performed> onAnswer) {
-        new ClientRequests(space, calls, self, this::search, config.placement()::idOf)
+        new ClientRequests(config.format(), calls, self, this::search, config.placement()::idOf)
                 .perform(action, history.begin(action, onAnswer));
     }
 
@@ -359,21 +360,9 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         return space.isWithin(id, predecessor.id(), self.id());
     }
 
-    private void store(Entry entry) {
-        if (!entry.equals(entries.put(entry.id(), entry))) {
-            context.emit(new Stored(self, entry.id()));
-        }
-    }
-
-    private void drop(BigInteger id) {
-        if (entries.remove(id) != null) {
-            context.emit(new Dropped(self, id));
-        }
-    }
-
     /** Sends the entries before a newcomer to it, one after the other, as published nodes take them. */
     private void moveEntries(Peer newcomer) {
-        entries.values().stream()
+        entries.stream()
                 .filter(entry -> !owns(entry.id()))
                 .findFirst()
                 .ifPresent(entry -> calls.ask(
@@ -381,14 +370,14 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
                         newcomer,
                         new Body.Store(ImmutableList.of(entry)),
                         done -> {
-                            drop(entry.id());
+                            entries.remove(entries.slotOf(entry));
                             moveEntries(newcomer);
                         },
                         () -> {}));
     }
 
     private void fetch(Body.Fetch fetch, Consumer<Body> onAnswer) {
-        Optional<Entry> entry = Optional.ofNullable(entries.get(fetch.id()));
+        Optional<Entry> entry = entries.any(fetch.id());
         if (entry.isPresent() || !config.format().isOfCourse() || !owns(fetch.id()) || fingers[0].equals(self)) {
             onAnswer.accept(new Body.Fetched(entry));
         } else {

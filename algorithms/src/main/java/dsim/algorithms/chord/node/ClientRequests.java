@@ -9,6 +9,7 @@ import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.chord.wire.WireFormat;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class ClientRequests {
     }
 
     private final IdSpace space;
+    private final boolean separatesKeys;
     private final Calls calls;
     private final Peer self;
     private final Lookup lookup;
@@ -36,14 +38,15 @@ public final class ClientRequests {
      *
      * @param self sends the requests to owners
      */
-    public ClientRequests(IdSpace space, Calls calls, Peer self, Lookup lookup) {
-        this(space, calls, self, lookup, key -> Optional.empty());
+    public ClientRequests(WireFormat format, Calls calls, Peer self, Lookup lookup) {
+        this(format, calls, self, lookup, key -> Optional.empty());
     }
 
     ClientRequests(
-            IdSpace space, Calls calls, Peer self, Lookup lookup, Function<String, Optional<BigInteger>> givenId) {
+            WireFormat format, Calls calls, Peer self, Lookup lookup, Function<String, Optional<BigInteger>> givenId) {
         this.givenId = givenId;
-        this.space = space;
+        this.space = format.space();
+        this.separatesKeys = format.separatesKeys();
         this.calls = calls;
         this.self = self;
         this.lookup = lookup;
@@ -63,10 +66,15 @@ public final class ClientRequests {
                     onAnswer);
         } else if (action instanceof Action.Get get) {
             BigInteger id = idOf(get.key());
-            lookup.search(id, found -> fetch(found, id, 0, onAnswer));
+            lookup.search(id, found -> fetch(found, get.key(), 0, onAnswer));
         } else if (action instanceof Action.Remove remove) {
             BigInteger id = idOf(remove.key());
-            lookup.search(id, found -> ask(found, new Body.Delete(id), onAnswer));
+            lookup.search(
+                    id,
+                    found -> ask(
+                            found,
+                            separatesKeys ? new Body.DeleteKey(id, remove.key()) : new Body.Delete(id),
+                            onAnswer));
         } else if (action instanceof Action.Lookup wanted) {
             lookup.search(
                     idOf(wanted.key()),
@@ -100,7 +108,7 @@ public final class ClientRequests {
     }
 
     /** Asks the owner, and then its successors: an owner may be new, and have no copy yet. */
-    private void fetch(LookupResult found, BigInteger id, int index, Consumer<Performed> onAnswer) {
+    private void fetch(LookupResult found, String key, int index, Consumer<Performed> onAnswer) {
         LookupResult rest = new LookupResult(
                 found.owners()
                         .subList(
@@ -108,9 +116,9 @@ public final class ClientRequests {
                                 found.owners().size()),
                 found.path(),
                 found.timeouts());
-        ask(rest, new Body.Fetch(id), fetched -> {
+        read(rest, key, fetched -> {
             if (fetched.isOk() && fetched.value().isEmpty() && rest.owners().size() > 1) {
-                fetch(found, id, index + 1, onAnswer);
+                fetch(found, key, index + 1, onAnswer);
             } else {
                 onAnswer.accept(new Performed(
                         index > 0 || fetched.isOk(),
@@ -122,20 +130,41 @@ public final class ClientRequests {
         });
     }
 
+    /** Asks for the identifier of a key, and then for the key itself if the entry belongs to another key. */
+    private void read(LookupResult found, String key, Consumer<Performed> onAnswer) {
+        BigInteger id = idOf(key);
+        ask(
+                found,
+                new Body.Fetch(id),
+                entry -> {
+                    if (separatesKeys
+                            && entry.filter(other -> !other.key().equals(key) && !other.isRemovalOfAnyKey())
+                                    .isPresent()) {
+                        ask(found, new Body.FetchKey(id, key), onAnswer);
+                    } else {
+                        onAnswer.accept(answer(found, true, entry.map(Entry::value)));
+                    }
+                },
+                onAnswer);
+    }
+
     private void ask(LookupResult found, Body question, Consumer<Performed> onAnswer) {
-        if (found.owners().isEmpty()) {
-            onAnswer.accept(answer(found, false, Optional.empty()));
-            return;
-        }
-        calls.ask(
-                self,
-                found.owners().get(0),
-                question,
-                done -> onAnswer.accept(answer(
-                        found,
-                        true,
-                        done instanceof Fetched fetched ? fetched.entry().map(Entry::value) : Optional.empty())),
-                () -> onAnswer.accept(answer(found, false, Optional.empty())));
+        ask(found, question, entry -> onAnswer.accept(answer(found, true, entry.map(Entry::value))), onAnswer);
+    }
+
+    private void ask(
+            LookupResult found, Body question, Consumer<Optional<Entry>> onDone, Consumer<Performed> onFailure) {
+        Runnable fail = () -> onFailure.accept(answer(found, false, Optional.empty()));
+        found.owner()
+                .ifPresentOrElse(
+                        owner -> calls.ask(
+                                self,
+                                owner,
+                                question,
+                                done -> onDone.accept(
+                                        done instanceof Fetched fetched ? fetched.entry() : Optional.empty()),
+                                fail),
+                        fail);
     }
 
     private static Performed answer(LookupResult found, boolean isOk, Optional<ImmutableMap<String, String>> value) {

@@ -7,19 +7,16 @@ import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Copy;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Neighbours;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Store;
-import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
-import dsim.algorithms.chord.protocol.ChordObservation.Stored;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.chord.wire.WireFormat;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -34,10 +31,10 @@ final class EntryStore {
     private final int replicas;
     private final Context<ChordMessage, Timer> context;
     private final Calls calls;
-    private final Map<BigInteger, Entry> entries = new TreeMap<>();
+    private final Entries entries;
 
     /** Entries that belong to a member before this one, and that it may not have yet. */
-    private final Set<BigInteger> toMove = new TreeSet<>();
+    private final Set<Entries.Slot> toMove = new TreeSet<>();
 
     /**
      * The last predecessor that was known. If it fails, its entries fall to this member only when another one has become the
@@ -48,9 +45,10 @@ final class EntryStore {
     /** The members that have copies of all own entries. */
     private ImmutableList<Peer> holders = ImmutableList.of();
 
-    EntryStore(Peer self, IdSpace space, int replicas, Context<ChordMessage, Timer> context, Calls calls) {
+    EntryStore(Peer self, WireFormat format, int replicas, Context<ChordMessage, Timer> context, Calls calls) {
         this.self = self;
-        this.space = space;
+        this.space = format.space();
+        this.entries = new Entries(self, format, context);
         this.replicas = replicas;
         this.context = context;
         this.calls = calls;
@@ -60,14 +58,23 @@ final class EntryStore {
         return before.isPresent() && space.isWithin(id, before.get().id(), self.id());
     }
 
-    Optional<Entry> get(BigInteger id) {
-        return Optional.ofNullable(entries.get(id));
+    Optional<Entry> any(BigInteger id) {
+        return entries.any(id);
+    }
+
+    Optional<Entry> get(BigInteger id, String key) {
+        return entries.get(new Entries.Slot(id, key));
+    }
+
+    /** The version of an entry that this member has. */
+    private Optional<Entry> stored(Entry entry) {
+        return entries.get(entries.slotOf(entry));
     }
 
     /** All entries but the copies. */
     List<Entry> withoutCopies() {
-        return entries.values().stream()
-                .filter(entry -> owns(entry.id()) || toMove.contains(entry.id()))
+        return entries.stream()
+                .filter(entry -> owns(entry.id()) || toMove.contains(entries.slotOf(entry)))
                 .toList();
     }
 
@@ -83,9 +90,10 @@ final class EntryStore {
 
     /** Another predecessor is known: the entries up to it now belong to it, and later ones to this member. */
     void onPredecessor(Peer predecessor) {
-        List<BigInteger> owned = entries.keySet().stream().filter(this::owns).toList();
+        List<Entries.Slot> owned =
+                entries.slots().filter(slot -> owns(slot.id())).toList();
         before = Optional.of(predecessor);
-        owned.stream().filter(id -> !owns(id)).forEach(toMove::add);
+        owned.stream().filter(slot -> !owns(slot.id())).forEach(toMove::add);
         holders = ImmutableList.of();
     }
 
@@ -95,8 +103,8 @@ final class EntryStore {
      * @param successors other members
      */
     void distribute(ImmutableList<Peer> successors) {
-        toMove.removeIf(id -> owns(id) || !entries.containsKey(id));
-        move(toMove.stream().map(entries::get).toList());
+        toMove.removeIf(slot -> owns(slot.id()) || entries.get(slot).isEmpty());
+        move(toMove.stream().flatMap(slot -> entries.get(slot).stream()).toList());
         ImmutableList<Peer> next = successors.stream().limit(replicas - 1L).collect(ImmutableList.toImmutableList());
         ImmutableList<Peer> present = holders;
         holders = next;
@@ -104,7 +112,7 @@ final class EntryStore {
     }
 
     private List<Entry> own() {
-        return entries.values().stream().filter(entry -> owns(entry.id())).toList();
+        return entries.stream().filter(entry -> owns(entry.id())).toList();
     }
 
     /** Sends entries to the predecessor, which owns them or passes them on. */
@@ -116,8 +124,8 @@ final class EntryStore {
     }
 
     private void onMoved(Entry entry) {
-        if (entry.equals(entries.get(entry.id()))) {
-            toMove.remove(entry.id());
+        if (stored(entry).equals(Optional.of(entry))) {
+            toMove.remove(entries.slotOf(entry));
         }
     }
 
@@ -145,7 +153,7 @@ final class EntryStore {
         changed.forEach(this::put);
         List<Entry> ofOthers =
                 changed.stream().filter(entry -> !owns(entry.id())).toList();
-        ofOthers.forEach(entry -> toMove.add(entry.id()));
+        ofOthers.forEach(entry -> toMove.add(entries.slotOf(entry)));
         move(ofOthers);
         copy(successors.iterator(), replicas - 1, new Copy(changed), onStored);
     }
@@ -155,7 +163,7 @@ final class EntryStore {
         if (entry.version() > 0) {
             return entry;
         }
-        long present = get(entry.id()).map(Entry::version).orElse(0L);
+        long present = stored(entry).map(Entry::version).orElse(0L);
         long version = Math.max(context.now().toEpochMilli(), present + 1);
         return new Entry(entry.id(), entry.key(), entry.value(), version);
     }
@@ -177,29 +185,28 @@ final class EntryStore {
     void onCopy(Peer owner, ImmutableList<Entry> copies) {
         copies.forEach(this::put);
         List<Entry> newer = copies.stream()
-                .flatMap(copy -> get(copy.id()).filter(present -> present.version() > copy.version()).stream())
+                .flatMap(copy -> stored(copy).filter(present -> present.version() > copy.version()).stream())
                 .toList();
         Entry.batches(newer).forEach(batch -> calls.send(self, owner, new Store(batch)));
     }
 
     private void put(Entry entry) {
-        if (get(entry.id())
+        if (stored(entry)
                 .filter(present -> present.version() >= entry.version())
                 .isEmpty()) {
-            entries.put(entry.id(), entry);
-            context.emit(entry.isRemoved() ? new Dropped(self, entry.id()) : new Stored(self, entry.id()));
+            entries.put(entry);
         }
     }
 
     // ---- copies that others hold now
 
-    private Stream<BigInteger> copies() {
-        return entries.keySet().stream().filter(id -> !owns(id) && !toMove.contains(id));
+    private Stream<Entries.Slot> copies() {
+        return entries.slots().filter(slot -> !owns(slot.id()) && !toMove.contains(slot));
     }
 
     /** The copy whose owner is the farthest away: after joins, it is the first one that others hold instead. */
     Optional<BigInteger> farthestCopy() {
-        return copies().max(Comparator.comparing(id -> space.distance(id, self.id())));
+        return copies().map(Entries.Slot::id).max(Comparator.comparing(id -> space.distance(id, self.id())));
     }
 
     /** Drops the copies of an owner that has enough members between it and this one. */
@@ -207,13 +214,9 @@ final class EntryStore {
         if (neighbours.predecessor().isPresent()
                 && neighbours.successors().stream().limit(replicas - 1L).noneMatch(self::equals)) {
             BigInteger from = neighbours.predecessor().get().id();
-            copies().filter(id -> space.isWithin(id, from, owner.id())).toList().forEach(this::remove);
-        }
-    }
-
-    private void remove(BigInteger id) {
-        if (entries.remove(id) != null) {
-            context.emit(new Dropped(self, id));
+            copies().filter(slot -> space.isWithin(slot.id(), from, owner.id()))
+                    .toList()
+                    .forEach(entries::remove);
         }
     }
 }

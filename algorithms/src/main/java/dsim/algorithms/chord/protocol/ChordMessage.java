@@ -2,8 +2,12 @@ package dsim.algorithms.chord.protocol;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.actor.Wrapper;
+import dsim.codec.Appended;
+import dsim.trace.Extended;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /** Messages between Chord nodes, and from clients. */
@@ -16,7 +20,7 @@ public sealed interface ChordMessage {
      * @param from the member that sends it
      * @param call the number of the request; an answer has the negative number; 0: no answer is expected
      */
-    record Envelope(BigInteger to, Peer from, long call, Body body) implements ChordMessage, Wrapper {
+    record Envelope(BigInteger to, Peer from, long call, Body body) implements ChordMessage, Wrapper, Extended {
 
         /** Addresses any member of a node, if only the address of the node is known. */
         public static final BigInteger ANY = BigInteger.ONE.negate();
@@ -24,6 +28,29 @@ public sealed interface ChordMessage {
         @Override
         public Body content() {
             return body;
+        }
+
+        /** A removal used to name only an identifier. The digest covers its key with the client's request. */
+        @Override
+        public Envelope earlierForm() {
+            return new Envelope(to, from, call, withoutRemovedKeys());
+        }
+
+        private Body withoutRemovedKeys() {
+            if (body instanceof Body.DeleteKey delete) {
+                return new Body.Delete(delete.id());
+            } else if (body instanceof Body.Store store) {
+                return new Body.Store(withoutRemovedKeys(store.entries()));
+            } else if (body instanceof Body.Copy copy) {
+                return new Body.Copy(withoutRemovedKeys(copy.entries()));
+            } else if (body instanceof Body.Fetched fetched) {
+                return new Body.Fetched(fetched.entry().map(Entry::withoutRemovedKey));
+            }
+            return body;
+        }
+
+        private static ImmutableList<Entry> withoutRemovedKeys(List<Entry> entries) {
+            return ImmutableList.copyOf(Lists.transform(entries, Entry::withoutRemovedKey));
         }
     }
 
@@ -113,9 +140,26 @@ public sealed interface ChordMessage {
 
         record Copy(ImmutableList<Entry> entries) implements Body {}
 
-        record Delete(BigInteger id) implements Body {}
+        record Delete(BigInteger id) implements Body, Removal {
+            @Override
+            public Entry entry() {
+                return Entry.removed(id);
+            }
+        }
 
+        /** Removes one key in a ring whose identifiers are so short that keys may share them. */
+        record DeleteKey(BigInteger id, String key) implements Body, Removal, Appended {
+            @Override
+            public Entry entry() {
+                return new Entry(id, key, ImmutableMap.of());
+            }
+        }
+
+        /** Asks for any entry with an identifier. */
         record Fetch(BigInteger id) implements Body {}
+
+        /** Asks for one key, after {@link Fetch} has returned another key with the same identifier. */
+        record FetchKey(BigInteger id, String key) implements Body, Appended {}
 
         record Fetched(Optional<Entry> entry) implements Body {}
 

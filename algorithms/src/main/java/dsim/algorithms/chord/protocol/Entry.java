@@ -33,6 +33,15 @@ public record Entry(BigInteger id, String key, ImmutableMap<String, String> valu
         return new Entry(id, "", ImmutableMap.of());
     }
 
+    /** Whether this is a removal that names no key, and so applies to whichever key has its identifier. */
+    public boolean isRemovalOfAnyKey() {
+        return isRemoved() && key.isEmpty();
+    }
+
+    Entry withoutRemovedKey() {
+        return isRemoved() ? new Entry(id, "", value, version) : this;
+    }
+
     public boolean isRemoved() {
         return value.isEmpty();
     }

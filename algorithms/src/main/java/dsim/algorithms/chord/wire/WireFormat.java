@@ -9,6 +9,9 @@ import dsim.algorithms.chord.protocol.Peer;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import java.math.BigInteger;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -41,6 +44,27 @@ public record WireFormat(
     /** Whether the nodes are published ones of the course. */
     public boolean isOfCourse() {
         return dialect != Dialect.DSIM;
+    }
+
+    /** Whether nodes tell apart keys with the same identifier. Whole digests do not collide, and the course's messages contain no keys. */
+    public boolean separatesKeys() {
+        return !isOfCourse() && space().bits() < IdSpace.LARGEST.bits();
+    }
+
+    /** Warns that the course's dialect mixes up keys, and names two of the given keys that collide. Empty in dsim's own dialect. */
+    public String collisionWarning(Collection<String> keys) {
+        if (!isOfCourse()) {
+            return "";
+        }
+        String rule = "This dialect sends no keys, so keys with the same identifier share one value";
+        Map<BigInteger, String> byId = new HashMap<>();
+        for (String key : keys) {
+            String other = byId.put(space().hash(key), key);
+            if (other != null && !other.equals(key)) {
+                return rule + ", as '" + other + "' and '" + key + "' do.";
+            }
+        }
+        return rule + ".";
     }
 
     public IdSpace space() {
