@@ -13,6 +13,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Tolerance;
@@ -110,6 +111,11 @@ public final class Gcd implements AlgorithmProvider {
                         MetricDefinition.Unit.COUNT,
                         "members that did not answer a client in time, by reason",
                         FailedGreetings::new)
+                .check(
+                        "members-greeted",
+                        "each client has the GCD's list, and an answer or a failure for each member. The check is vacuous if no member has answered",
+                        run -> new Greetings(run.nodes()),
+                        Trait.GIVES_WAY)
                 .report("greetings", GreetingAnswer::new)
                 .appearances(run -> new GreetingAppearances())
                 .transport(config -> GroupTransport.peer(config.format()))

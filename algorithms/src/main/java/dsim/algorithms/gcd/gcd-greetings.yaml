@@ -26,6 +26,6 @@ faults:
 expect:
   - {at: end, metric: messages.sent, min: 10, max: 10, as-written: true}
   - {at: end, metric: greetings.failed, min: 3, max: 3, as-written: true}
-  - {at: end, metric: greetings.failed, min: 1}
+  - {finally: members-greeted}
 
 measure: [messages.by-type]

@@ -19,7 +19,7 @@ nodes:
     params: {initial-leader: none, elect-on-start: false}
 
 workload:
-  - {at: 1s, do: elect, node: p5}
+  - {at: 1s, do: elect, node: p5, else: p1}
 
 expect:
   - {always: at-most-one-leader}

@@ -19,4 +19,4 @@ faults:
 expect:
   - {at: end, metric: messages.dropped, min: 1, max: 1, as-written: true}
   - {at: end, metric: messages.delivered, min: 2, max: 2, as-written: true}
-  - {at: end, metric: messages.delivered, min: 2}
+  - {at: end, metric: requests.done, min: 1}

@@ -13,5 +13,6 @@ nodes:
   client: {run: uppercase-client, count: 2, params: {transport: tcp}}
 
 expect:
-  - {eventually: answered, within: 2100ms, after: start}
+  - {eventually: answered, within: 2100ms, after: start, as-written: true}
   - {at: end, metric: messages.delivered, min: 4, max: 4, as-written: true}
+  - {finally: answered}

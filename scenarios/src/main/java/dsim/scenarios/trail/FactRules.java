@@ -43,6 +43,9 @@ final class FactRules {
                 steps.all.reverse().stream()
                         .filter(step ->
                                 step.subject() instanceof ProgramObservation.Exited exit && exit.status() != 0));
+        if (complaint.facts.stream().anyMatch(Step::isMessage)) {
+            return; // the check itself has named the messages that matter
+        }
         for (int i = 0; i < complaint.facts.size(); i++) {
             Step fact = complaint.completion(complaint.facts.get(i));
             if (!(fact.subject() instanceof Operation.Write)) { // a write without an answer follows from nothing

@@ -143,10 +143,14 @@ final class Steps {
 
     /** The step of an event that a check has kept. */
     Step of(TraceEvent event) {
-        return at(event.node()).stream()
-                .filter(step -> step.index == event.index() && step.is(event.kind()))
-                .findFirst()
-                .orElseGet(() -> new Step(event, event.index()));
+        boolean isSending = event.kind() == Kind.SEND;
+        return (isSending ? sentBy(event.node()) : at(event.node()))
+                .stream()
+                        .filter(step -> isSending
+                                ? step.origin.index == event.index()
+                                : step.index == event.index() && step.is(event.kind()))
+                        .findFirst()
+                        .orElseGet(() -> new Step(event, event.index()));
     }
 
     /** The steps of a node and the messages to it, oldest first. */

@@ -136,7 +136,11 @@ final class BlockAnswer {
                         "merkle root",
                         ends(before.header().merkleRoot()),
                         ends(after.header().merkleRoot()))
-                .row("block hash", ends(before.hash()), ends(after.hash()));
+                .row("block hash", ends(before.hash()), ends(after.hash()))
+                .row(
+                        "target",
+                        ends(before.header().target().digits()),
+                        ends(after.header().target().digits()));
         original.ifPresent(validation -> table.row("proof of work", work(before), work(after))
                 .row("nodes", reaction(validation), reaction(it.last())));
         return table.build();

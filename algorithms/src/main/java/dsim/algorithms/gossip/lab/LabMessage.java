@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.algorithm.advice.MaybeForeign;
+import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.Liveness;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +93,7 @@ public sealed interface LabMessage {
      * @param peer the origin
      * @param number as counted by the origin
      */
-    record Gossip(Form form, String text, Address peer, int number) implements LabMessage {}
+    record Gossip(Form form, String text, Address peer, int number) implements LabMessage, GossipCopy {}
 
     record LivenessRequest(Form form, String time, Address peer) implements LabMessage, Liveness.Request {}
 

@@ -39,6 +39,7 @@ final class LivePeers implements AdvisingObserver {
     private final DeathReports deaths;
     private final Set<Address> unreachableSeeds = new HashSet<>();
     private long received;
+    private long copies;
 
     LivePeers(LabPeer.Config config) {
         this.config = config;
@@ -77,6 +78,8 @@ final class LivePeers implements AdvisingObserver {
             unreachableSeeds.add(none.seed());
         } else if (event.subject() instanceof LabObservation.GossipReceived) {
             received++;
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof LabMessage.Gossip) {
+            copies++;
         }
     }
 
@@ -110,7 +113,7 @@ final class LivePeers implements AdvisingObserver {
         return joined.isEmpty()
                 ? ImmutableList.of()
                 : ImmutableList.of(Answer.in(List.of(
-                        Answer.of(messages),
+                        Answer.of(messages, GossipAnswer.duplicates(received, copies - received)),
                         deaths.answer(),
                         joined.size() == 1
                                 ? Answer.of(neighboursOf(joined.iterator().next()))

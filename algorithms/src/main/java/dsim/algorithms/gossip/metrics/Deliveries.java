@@ -3,7 +3,7 @@ package dsim.algorithms.gossip.metrics;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.AddressNumbers;
-import dsim.algorithms.gossip.protocol.GossipMessage.Rumour;
+import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import dsim.algorithms.gossip.protocol.GossipObservation.Originated;
 import dsim.algorithms.gossip.protocol.IntSet;
@@ -83,8 +83,8 @@ final class Deliveries implements TraceSink {
     @Override
     public void on(TraceEvent event) {
         switch (event.kind()) {
-            case SEND -> copiesSent += event.subject() instanceof Rumour ? 1 : 0;
-            case DELIVER -> copiesArrived += event.subject() instanceof Rumour ? 1 : 0;
+            case SEND -> copiesSent += event.subject() instanceof GossipCopy ? 1 : 0;
+            case DELIVER -> copiesArrived += event.subject() instanceof GossipCopy ? 1 : 0;
             case CRASH -> leave(event.node());
             case OBSERVATION -> {
                 if (event.subject() instanceof Receipt heard) {
@@ -188,6 +188,11 @@ final class Deliveries implements TraceSink {
     /** The number of messages that peers accepted as new. */
     long count() {
         return deliveries;
+    }
+
+    /** The number of copies that arrived at a peer which already knew their message. */
+    long stopped() {
+        return copiesArrived - deliveries;
     }
 
     /** The first message that a peer accepted as new twice in one incarnation, or that was its own. */

@@ -67,6 +67,14 @@ public final class GossipAnswer {
         return Answer.of(degrees(degrees), exponent(OverlayGraph.usualFit(Tally.of(degrees))));
     }
 
+    /** Says how many of the received copies were new, and how many the peers' message lists have recognized. */
+    public static String duplicates(long accepted, long stopped) {
+        return accepted + stopped == 0
+                ? ""
+                : "The message lists stop " + Numbers.counted(stopped, "duplicate") + " among the "
+                        + Numbers.grouped(accepted + stopped) + " copies that arrive.";
+    }
+
     private static String degrees(int[] degrees) {
         List<Integer> falling =
                 Arrays.stream(degrees).boxed().sorted(Comparator.reverseOrder()).toList();

@@ -107,18 +107,20 @@ final class GossipChecks {
 
     static Condition noFalseDeaths() {
         Failures observed = new Failures();
+        MissedReplies missed = new MissedReplies(observed);
         return Condition.of(
-                        observed,
-                        failures -> failures.firstFalseDeath().isEmpty(),
-                        failures -> failures.firstFalseDeath()
+                        missed,
+                        any -> observed.firstFalseDeath().isEmpty(),
+                        any -> observed.firstFalseDeath()
                                 .map(each -> each.detector().host() + " declared "
                                         + each.victim().address().host() + " dead, although it was running")
-                                .orElseGet(() -> Numbers.counted(failures.linked(), "peer")
+                                .orElseGet(() -> Numbers.counted(observed.linked(), "peer")
                                         + " had neighbours, and no live one was declared dead"),
-                        failures -> failures.firstFalseDeath().map(FalseDeath::detector))
+                        any -> observed.firstFalseDeath().map(FalseDeath::detector))
                 .involving(() -> observed.firstFalseDeath().stream()
                         .map(each -> each.victim().address())
                         .toList())
+                .quoting(missed::facts)
                 .judging("peer", observed::linked)
                 .advising("Make sure that two peers can become neighbours");
     }

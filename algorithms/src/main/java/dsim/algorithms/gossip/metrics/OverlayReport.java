@@ -35,6 +35,7 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
                 failures.detection().value().isEmpty()
                         ? new Answer(statistics, ImmutableList.of())
                         : new Paragraphs("", "Statistics", statistics));
+        sections.add(Answer.of(GossipAnswer.duplicates(deliveries.count(), deliveries.stopped())));
         Measurement coverage = deliveries.coverageOverTime();
         if (coverage.samples() > 0) {
             sections.add(coverage(coverage));

@@ -62,7 +62,7 @@ public sealed interface GossipMessage {
      *
      * @param hops the number of links that it has travelled on arrival, at least 1
      */
-    record Rumour(RumourId id, int hops) implements GossipMessage {
+    record Rumour(RumourId id, int hops) implements GossipMessage, GossipCopy {
 
         public Rumour {
             if (hops < 1) {
