@@ -1,5 +1,7 @@
 package dsim.document;
 
+import com.google.common.collect.ImmutableList;
+
 /** Tells the code that assembles or prints a report how to present it. No format shows a hint. Internal: may change in any release. */
 public sealed interface Hint extends Section {
 
@@ -18,6 +20,9 @@ public sealed interface Hint extends Section {
 
     /** The short answer fills the screen, so only the whole report shows the next commands. */
     record NextOnlyInDetails() implements Hint {}
+
+    /** Among the evidence of an answer: if the short answer does not fit a screen, it may show ever shorter forms of one section. */
+    record ShorterForms(Section section, ImmutableList<? extends Section> forms) implements Hint {}
 
     @Override
     default String key() {

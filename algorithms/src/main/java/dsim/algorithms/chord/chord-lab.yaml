@@ -5,7 +5,7 @@ expected: >
   Yes. A newcomer takes over the keys before it, and the fingers that start there now point at the newcomer. Each hop of a lookup follows
   the finger that comes closest to the key.
 
-stop: {done-between: 2min..1h}
+stop: {done-between: 2min..20min}
 network: {latency: 5ms..20ms}
 
 nodes:
@@ -29,4 +29,4 @@ expect:
   - {finally: requests-done}
   - {linearizable: map}
 
-measure: [chord.path-length, chord.keys, chord.maintenance]
+measure: [chord.path-length, chord.keys]

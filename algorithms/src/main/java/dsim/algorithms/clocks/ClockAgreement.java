@@ -1,8 +1,10 @@
 package dsim.algorithms.clocks;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
+import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
@@ -32,6 +34,8 @@ final class ClockAgreement implements Condition {
     private final UncorrectedClocks uncorrected;
     private final Map<Address, Clock> clocks = new LinkedHashMap<>();
 
+    private Optional<TraceEvent> lastCorrection = Optional.empty();
+
     /** Creates the condition for the nodes that have to correct their clocks. Their server or master is compared too. */
     ClockAgreement(List<Address> nodes) {
         this.uncorrected = new UncorrectedClocks(nodes);
@@ -46,6 +50,8 @@ final class ClockAgreement implements Condition {
                     event.node(),
                     new Clock(
                             event.node(), reading.offsetNanos(), reading.hasBound() ? (long) reading.boundNanos() : 0));
+        } else if (event.subject() instanceof Corrected) {
+            lastCorrection = Optional.of(event.copy());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             clocks.remove(event.node());
         }
@@ -87,6 +93,15 @@ final class ClockAgreement implements Condition {
     @Override
     public Optional<Judged> judged() {
         return Optional.of(new Judged(clocks.size() < 2 ? 0 : clocks.size(), "clock"));
+    }
+
+    @Override
+    public ImmutableList<TraceEvent> facts() {
+        return uncorrected
+                .firstObstacle()
+                .or(() -> lastCorrection)
+                .map(ImmutableList::of)
+                .orElse(ImmutableList.of());
     }
 
     @Override

@@ -22,8 +22,10 @@ final class UncorrectedClocks implements TraceSink {
 
     private final Set<Address> neverCorrected;
 
-    /** For each running node that is still waiting, the reason as a clause. */
-    private final Map<Address, String> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+    /** Why a node is still waiting, as a clause, and the event that shows it. */
+    private record Obstacle(String reason, TraceEvent event) {}
+
+    private final Map<Address, Obstacle> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
     UncorrectedClocks(Collection<Address> nodes) {
         this.neverCorrected = new HashSet<>(nodes);
@@ -36,17 +38,26 @@ final class UncorrectedClocks implements TraceSink {
             return;
         }
         if (event.kind() == TraceEvent.Kind.START) {
-            waiting.put(node, "no exchange with another clock was completed");
+            note(event, "no exchange with another clock was completed");
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             waiting.remove(node);
         } else if (event.subject() instanceof Corrected) {
             neverCorrected.remove(node);
             waiting.remove(node);
         } else if (event.subject() instanceof NoEstimate none) {
-            waiting.put(node, "no usable answer came from " + none.server().name());
+            note(event, "no usable answer came from " + none.server().name());
         } else if (event.subject() instanceof MasterDisconnected lost) {
-            waiting.put(node, "the connection to " + lost.master().name() + " failed, and a slave connects only once");
+            note(event, "the connection to " + lost.master().name() + " failed, and a slave connects only once");
         }
+    }
+
+    private void note(TraceEvent event, String reason) {
+        waiting.put(event.node(), new Obstacle(reason, event.copy()));
+    }
+
+    /** The event that shows why the first clock is not corrected. */
+    Optional<TraceEvent> firstObstacle() {
+        return waiting.values().stream().findFirst().map(Obstacle::event);
     }
 
     ImmutableList<Address> nodes() {
@@ -63,6 +74,6 @@ final class UncorrectedClocks implements TraceSink {
         String last = head == names.size() - 1 ? names.get(head) : Numbers.counted(names.size() - head, "other");
         String subject = head == 0 ? last + " is" : String.join(", ", names.subList(0, head)) + " and " + last + " are";
         return Optional.of(subject + " never corrected, because "
-                + waiting.values().iterator().next());
+                + waiting.values().iterator().next().reason);
     }
 }

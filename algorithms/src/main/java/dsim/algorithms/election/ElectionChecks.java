@@ -34,7 +34,7 @@ public final class ElectionChecks {
                         Leadership::isAgreed,
                         leadership -> {
                             if (leadership.live() == 0) {
-                                return "no node is up";
+                                return "no running node takes part in the election";
                             }
                             Optional<Objection> objection = objection(leadership);
                             return objection.isPresent()

@@ -14,6 +14,7 @@ import dsim.algorithms.gcd.GcdObservation.MemberUnreachable;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -62,6 +63,8 @@ final class GreetingAnswer implements ReportObserver {
                 answers++;
             } else if (event.subject() instanceof MemberUnreachable silent) {
                 add(silent.member(), silent.why());
+            } else if (event.kind() == TraceEvent.Kind.CRASH && tookNanos.isEmpty()) {
+                withoutList = withoutList.map(any -> "the client crashes first");
             } else if (event.subject() instanceof Finished) {
                 tookNanos = OptionalLong.of(event.timeNanos() - startNanos);
             }
@@ -122,19 +125,26 @@ final class GreetingAnswer implements ReportObserver {
                                         .mapToLong(client -> client.answers)
                                         .sum(),
                                 "answer") + ".";
-        return ImmutableList.of(members, Answer.of(result, time, all).showing(shortened(members)));
+        Table shown = shortened(members, SHOWN_MAX);
+        return ImmutableList.of(
+                members,
+                Answer.of(result, time, all)
+                        .showing(
+                                shown,
+                                new Hint.ShorterForms(
+                                        shown, ImmutableList.of(shortened(members, 7), shortened(members, 4)))));
     }
 
     /** The members that time out come last, so the end of a long table has both greetings and failures. */
-    private static Table shortened(Table members) {
+    private static Table shortened(Table members, int rows) {
         int count = members.rows().size();
-        return count <= SHOWN_MAX
+        return count <= rows
                 ? members
                 : new Table(
                         "",
-                        "The last " + SHOWN_MAX + " of " + Numbers.counted(count, "member"),
+                        "The last " + rows + " of " + Numbers.counted(count, "member"),
                         members.columns(),
                         1,
-                        members.rows().subList(count - SHOWN_MAX, count));
+                        members.rows().subList(count - rows, count));
     }
 }

@@ -45,7 +45,7 @@ final class Greetings implements Condition {
             open.remove(client);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             listed.remove(client);
-            open.replace(client, "crashed before it had greeted the members");
+            open.replace(client, "crashed before it had heard from all members");
         }
     }
 

@@ -10,14 +10,17 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +39,20 @@ final class GroupAnswer implements ReportObserver {
     /** The leader of each member of this run that is up and takes part. */
     private final Map<Address, Optional<ProcessId>> leaders = new HashMap<>();
 
+    /** The running nodes that could not join, each with the reason why it has no list. */
+    private final Map<Address, String> unlisted = new LinkedHashMap<>();
+
     private IdOrder order = IdOrder.LARGEST;
 
     @Override
     public void on(TraceEvent event) {
         listed.on(event);
         Object subject = event.subject();
+        if (subject instanceof GcdUnreachable none && !leaders.containsKey(event.node())) {
+            unlisted.put(event.node(), none.why());
+        } else if (subject instanceof ElectionObservation || event.kind() == TraceEvent.Kind.CRASH) {
+            unlisted.remove(event.node());
+        }
         if (subject instanceof Joined joined) {
             own.put(joined.self(), event.node());
             order = joined.order();
@@ -61,20 +72,34 @@ final class GroupAnswer implements ReportObserver {
     public ImmutableList<Section> sections() {
         // If a scenario gives no identities, the members are only numbered, and there is nothing to explain.
         return own.keySet().stream().allMatch(Gcd::isByPosition)
-                ? ImmutableList.of(table())
-                : ImmutableList.of(table(), answer());
+                ? ImmutableList.of(table(), outsiders())
+                : ImmutableList.of(table(), outsiders(), answer());
+    }
+
+    private Answer outsiders() {
+        return Answer.of(unlisted.entrySet().stream()
+                .findFirst()
+                .map(first -> first.getKey().host()
+                        + (unlisted.size() > 1 ? " and " + Numbers.counted(unlisted.size() - 1, "other") : "")
+                        + " cannot join, because the GCD sends no list (" + first.getValue() + ").")
+                .orElse(""));
     }
 
     Answer answer() {
         List<ProcessId> ranked = ranked();
+        Table shown = strongest(ranked, SHOWN_MAX);
         return Answer.of(leader().map(this::reason).orElse(""))
                 .showing(
-                        ranked.size() <= SHOWN_MAX
-                                ? table()
-                                : table(
-                                        "The " + SHOWN_MAX + " strongest of "
-                                                + Numbers.counted(ranked.size(), "member"),
-                                        ranked.subList(0, SHOWN_MAX)));
+                        shown,
+                        new Hint.ShorterForms(shown, ImmutableList.of(strongest(ranked, 4), strongest(ranked, 2))));
+    }
+
+    private Table strongest(List<ProcessId> ranked, int count) {
+        return ranked.size() <= count
+                ? table()
+                : table(
+                        "The " + count + " strongest of " + Numbers.counted(ranked.size(), "member"),
+                        ranked.subList(0, count));
     }
 
     /** The leader on which all members of this run agree, unless it is known to be down. */

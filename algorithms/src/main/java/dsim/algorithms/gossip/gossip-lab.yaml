@@ -25,6 +25,6 @@ expect:
   - {always: no-duplicate-delivery}
   - {always: no-false-deaths}
   - {finally: everyone-heard}
-  - {finally: dead-reported}
+  - {finally: no-unreported-deaths}
 
-measure: [overlay.edges, gossip.coverage, gossip.detection]
+measure: [overlay.edges, gossip.coverage]

@@ -242,7 +242,7 @@ class ConditionsTest {
             story.happens(Kind.CRASH, p(1)).happens(Kind.CRASH, p(2)).happens(Kind.CRASH, p(3));
 
             assertFalse(condition.holds());
-            assertEquals("no node is up", condition.explanation());
+            assertEquals("no running node takes part in the election", condition.explanation());
         }
     }
 

@@ -3,6 +3,7 @@ package dsim.reports.print;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
@@ -18,6 +19,7 @@ import dsim.document.Value;
 import dsim.reports.wording.Fold;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Prints a document as text. Commands are never wrapped. The answer, the verdict and the commands come last, where they are visible
@@ -34,6 +36,8 @@ public final class TextPrinter {
 
     /** The most lines of a short answer that shows the trail of a failure. */
     private static final int FAILURE_LINES_MAX = 32;
+
+    private static final int SCREEN_LINES = 24;
 
     private final TextStyle style;
     private final boolean isBrief;
@@ -65,26 +69,25 @@ public final class TextPrinter {
      * The short answer. If it shows the trail of a failure and is too long, it first loses the evidence after the trail, then its later
      * warnings, and then its later sentences. Its last line then says that a part is missing. Warnings among the evidence take the place of
      * the document's warnings.
+     *
+     * <p>If the trail has {@link Hint.ShorterForms}, the answer has to fit one screen.
      */
     private static String brief(Document document, TextStyle style) {
         Answer answer = Answer.in(document.sections());
         List<Section> evidence = new ArrayList<>(answer.evidence());
         List<Section> ownWarnings = warningsIn(evidence);
         evidence.removeAll(ownWarnings);
+        List<Hint.ShorterForms> shorter = ImmutableList.copyOf(Iterables.filter(evidence, Hint.ShorterForms.class));
+        evidence.removeIf(Hint.ShorterForms.class::isInstance);
         List<Section> warnings = ownWarnings.isEmpty() ? warningsIn(document.sections()) : ownWarnings;
         List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer));
         int trail = Iterables.indexOf(evidence, Headline::isTrail);
         String more = MORE;
+        int linesMax =
+                shorter.stream().anyMatch(hint -> Headline.isTrail(hint.section())) ? SCREEN_LINES : FAILURE_LINES_MAX;
         while (true) {
-            String text = new TextPrinter(style, true)
-                    .document(
-                            document,
-                            Iterables.concat(
-                                    evidence,
-                                    warnings,
-                                    List.of(new Paragraphs("", "", ImmutableList.copyOf(sentences)))),
-                            List.of(more));
-            if (trail < 0 || text.lines().count() <= FAILURE_LINES_MAX) {
+            String text = onScreen(document, style, Iterables.concat(evidence, warnings), shorter, sentences, more);
+            if (trail < 0 || text.lines().count() <= linesMax) {
                 return text;
             } else if (evidence.size() > trail + 1) {
                 evidence.remove(evidence.size() - 1);
@@ -93,6 +96,7 @@ public final class TextPrinter {
                     && !shown.key().isEmpty()
                     && !shown.paragraphs().isEmpty()) {
                 warnings = List.of(withoutLastWarning(shown));
+
             } else if (!sentences.isEmpty()) {
                 sentences.remove(sentences.size() - 1);
             } else {
@@ -100,6 +104,40 @@ public final class TextPrinter {
             }
             more = MORE + " (a part of this answer did not fit here)";
         }
+    }
+
+    /** If it makes the answer fit a screen, joins the sentences into one paragraph, and then uses shorter forms of the evidence. */
+    private static String onScreen(
+            Document document,
+            TextStyle style,
+            Iterable<Section> evidence,
+            List<Hint.ShorterForms> shorter,
+            List<String> sentences,
+            String more) {
+        List<Section> shown = Lists.newArrayList(evidence);
+        Supplier<String> text = () -> new TextPrinter(style, true).document(document, shown, List.of(more));
+        shown.add(new Paragraphs("", "", ImmutableList.copyOf(sentences)));
+        String whole = text.get();
+        if (leavesLineForPrompt(whole)) {
+            return whole;
+        }
+        shown.set(
+                shown.size() - 1,
+                new Paragraphs("", "", Answer.of(String.join(" ", sentences)).sentences()));
+        for (Hint.ShorterForms hint : shorter) {
+            int place = shown.indexOf(hint.section());
+            for (Section form : hint.forms()) {
+                if (place >= 0 && !leavesLineForPrompt(text.get())) {
+                    shown.set(place, form);
+                }
+            }
+        }
+        String shortest = text.get();
+        return shortest.lines().count() <= SCREEN_LINES ? shortest : whole;
+    }
+
+    private static boolean leavesLineForPrompt(String text) {
+        return text.lines().count() < SCREEN_LINES;
     }
 
     private static List<Section> warningsIn(List<Section> sections) {

@@ -2,10 +2,12 @@ package dsim.scenarios.run;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
+import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
@@ -36,6 +38,7 @@ public final class FailureStory {
     private static final String LINES = "linesBeforeFailure";
 
     private static final int SHORT_LINES = 13;
+    private static final ImmutableList<Integer> SHORTER_LINES = ImmutableList.of(9, 6, 3);
     private static final int ROWS_MAX = 24;
     private static final int LINES_OF_NODE_MAX = 6;
     private static final int SENTENCE_MAX = 440;
@@ -67,7 +70,8 @@ public final class FailureStory {
         if (!lines.isEmpty()) {
             sections.add(table(LINES, "Last lines before the failure", "line", lines));
         }
-        return sections.add(Answer.in(List.of(EarlyExits.in(result.sections()), shortForm(failure.get(), trail))))
+        return sections.add(
+                        Answer.in(List.of(EarlyExits.in(result.sections()), shortForm(result, failure.get(), trail))))
                 .build();
     }
 
@@ -101,23 +105,39 @@ public final class FailureStory {
                 : FailedRun.Source.CONDITION;
     }
 
-    private static Answer shortForm(Verdict failure, Trail trail) {
-        Trail.Excerpt excerpt = trail.inLines(SHORT_LINES);
+    /** If actors have not reached their goal by the end, their own answer says why, and matters more than a long trail. */
+    private static boolean isAboutFinalState(RunResult result, Verdict failure) {
+        return !result.scenario().hasPrograms()
+                && result.thrown().isEmpty()
+                && failure.quoted().isEmpty()
+                && (failure.atNanos() >= result.virtualNanos()
+                        || result.scenario().stop().at().isEmpty());
+    }
+
+    private static Facts rows(Trail.Excerpt excerpt) {
         List<Facts.Fact> rows = new ArrayList<>();
         for (Trail.Row row : excerpt.rows()) {
             rows.add(new Facts.Fact(
                     "", PlainText.rightAligned(Numbers.grouped(row.atNanos() / 1e9, 3), TIME_WIDTH), row.words()));
         }
         excerpt.otherFaults().ifPresent(sentence -> rows.add(new Facts.Fact("", " ", sentence)));
+        return new Facts(TRAIL, "", ImmutableList.copyOf(rows));
+    }
+
+    private static Answer shortForm(RunResult result, Verdict failure, Trail trail) {
         // If the check quotes a single operation, its own explanation is short, and may contain advice.
         String reason = failure.quoted().size() < 2
                 ? RunReport.explanation(failure)
                 : trail.contradiction()
                         .orElse(
                                 "the answers to the reads and writes contradict each other, in whatever order they took effect");
-        return Answer.of(sentence(failure, reason))
-                .showing(new Facts(TRAIL, "", ImmutableList.copyOf(rows)))
-                .leadingWith(1);
+        Facts rows = rows(trail.inLines(SHORT_LINES));
+        Answer answer = Answer.of(sentence(failure, reason)).showing(rows).leadingWith(1);
+        return isAboutFinalState(result, failure)
+                ? answer.showing(new Hint.ShorterForms(
+                        rows,
+                        ImmutableList.copyOf(Lists.transform(SHORTER_LINES, lines -> rows(trail.inLines(lines))))))
+                : answer;
     }
 
     /** States that a check has failed, and why. The table of checks has the rest of a very long reason. */

@@ -61,6 +61,63 @@ class LabAnswersTest {
         assertTrue(said.out().lines().count() < 24, said.out());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | gcd-greetings         | faults=[] nodes.late.params.answers-after=0s nodes.silent.params.answers-after=0s
+            0 | uppercase-two-clients | nodes.client.count=3
+            1 | uppercase-two-clients | nodes.client.count=6
+            0 | chord-partition       | faults[0].partition.into=3
+            1 | chord-partition       | network.loss=90%
+            1 | berkeley-lab          | nodes.mit.params.adjust=none stop.at=20s
+            """)
+    void aVerdictIsAboutThePurpose(int exitCode, String scenario, String settings) {
+        run(exitCode, scenario, settings.split(" "));
+    }
+
+    /** The handshake and the request take 30 ms, and the answer 10 ms. */
+    @Test
+    void cristianAddsHalfOfTheRoundTrip() {
+        JsonNode phone =
+                run(ExitCode.OK, "cristian-lab", "network.latency=10ms").at("/estimates/0");
+
+        assertEquals("00:00:00.030000", phone.get("serverTime").asString());
+        assertEquals(0.04, phone.get("roundTrip").asDouble(), 1e-9);
+        assertEquals("00:00:00.050000", phone.get("estimate").asString());
+    }
+
+    /** The offsets 0, 26,805, −40, 5 and 60 s have the average 5,366 s. A report takes 30 ms. */
+    @Test
+    void berkeleyCorrectsEachClockToTheAverage() {
+        JsonNode round = run(ExitCode.OK, "berkeley-lab", "nodes.kmc.clock.offset=26805s")
+                .get("round");
+
+        assertEquals(5, round.size());
+        round.forEach(clock -> assertEquals(
+                5366,
+                clock.get("difference").asDouble() + clock.get("correction").asDouble(),
+                0.03));
+        Shell.in(directory)
+                .run("run", "berkeley-lab", "--brief", "--set=nodes.kmc.clock.offset=26805s")
+                .assertSays(ExitCode.OK, "26804.97");
+    }
+
+    /** Member 21 joins between 8 and 42, so it takes the starts 9, 10, 12 and 16 of member 8, and the start 10 of member 42. */
+    @Test
+    void chordNamesTheFingersThatTheLastJoinHasChanged() {
+        String answer = run(
+                        ExitCode.OK,
+                        "chord-lab",
+                        "nodes.n.count=3",
+                        "nodes.n.params.bits=6",
+                        "nodes.n.params.identifiers=address",
+                        "nodes.n.params.ids=[8,42,21]")
+                .get("answer")
+                .toString()
+                .replace('\u00a0', ' ');
+
+        assertTrue(answer.contains("1 to 4 of n1 (8), 6 of n2 (42)."), answer);
+    }
+
     @Test
     void tcpAnswersBothClientsDespiteTheLoss() {
         JsonNode report = run(

@@ -11,6 +11,7 @@ import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +125,22 @@ class TrailTest {
         assertTrue(
                 lines.stream().filter(line -> line.contains("isGranted=true")).count() >= 2, said.out());
         assertTrue(said.out().contains("vote=none"), said.out());
+    }
+
+    @Test
+    void showsTheThreeMissedRepliesOfAFalseDeath() {
+        for (String kind : List.of("gossip", "gossip-lab")) {
+            List<String> trail = trailOf("""
+                    stop: {at: 90s}
+                    nodes:
+                      seed: {run: %1$s-seed}
+                      peer: {run: %1$s-peer, count: 2, start: {at: 1s, every: 1s}, params: {seeds: seed}}
+                    faults: [{at: 20s, partition: {blocks: [[seed, peer1], [peer2]]}}]
+                    expect: [{always: no-false-deaths}]
+                    """.formatted(kind));
+
+            assertEquals(3, Collections.frequency(trail, "SEND peer1 LivenessRequest"), trail.toString());
+        }
     }
 
     private static List<String> wordsOf(String scenario) {

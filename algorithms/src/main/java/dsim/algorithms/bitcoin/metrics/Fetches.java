@@ -44,6 +44,8 @@ public final class Fetches implements Condition {
         } else if (event.subject() instanceof PeerFailed failed) {
             failures.merge(failed.failure(), 1L, Long::sum);
             last = client.host() + " got no block from " + failed.peer().host() + ": " + failed.sentence();
+        } else if (event.kind() == TraceEvent.Kind.CRASH && startedAt.containsKey(client) && !served.contains(client)) {
+            last = client.host() + " crashed before it had its block";
         }
     }
 

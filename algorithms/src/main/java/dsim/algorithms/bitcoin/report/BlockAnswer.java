@@ -94,7 +94,7 @@ final class BlockAnswer {
         return transaction.outputs().stream().mapToDouble(TxOut::value).sum();
     }
 
-    private static String amount(double satoshis) {
+    static String amount(double satoshis) {
         return Amount.inBitcoins((long) satoshis).replaceFirst("\\.?0+$", "") + "\u00a0BTC";
     }
 

@@ -229,12 +229,10 @@ final class BlockReport {
         return it.isUndetected() ? whole.leadingWith(1) : whole;
     }
 
-    /** To fit one screen, this answer shows a table of transactions only if the table has one row and nothing else needs explaining. */
+    /** To fit one screen, this answer shows a table of transactions only on request. */
     private Answer answerOfPeer(TamperedBlock it) {
         Redirection change = it.tampering().redirection();
-        // The lines on a crash, or on dsim's own verdict, leave no room for a table of transactions.
-        boolean hasTable = options.all()
-                || (block.transactions().size() == 1 && reactions.isConclusive() && !reactions.hasPeerCrashed());
+        boolean hasTable = options.all();
         String transactions =
                 reactions.count() > FEW_VERDICTS ? BlockAnswer.total(block) : BlockAnswer.transactionsInWords(block);
         Answer sentences = Answer.of(
@@ -242,7 +240,7 @@ final class BlockReport {
                 hasTable ? "" : transactions,
                 BlockAnswer.worthless(output(block, change), context).isEmpty()
                         ? redirection(change) + "."
-                        : "The change redirects " + place(change) + ", a reward halved to 0 BTC.",
+                        : "The change moves " + place(change) + ", a reward halved to 0 BTC.",
                 reactions.isConclusive() ? "" : ownVerdict(it));
         Answer answer = hasTable
                 ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions()))
@@ -264,7 +262,8 @@ final class BlockReport {
     }
 
     private String redirection(Redirection change) {
-        return "The change redirects " + Amount.inBitcoins(output(block, change).value()) + " BTC, " + place(change);
+        return "The change moves "
+                + BlockAnswer.amount((double) output(block, change).value()) + ", " + place(change);
     }
 
     private static String place(Redirection change) {

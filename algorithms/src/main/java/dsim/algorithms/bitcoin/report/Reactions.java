@@ -101,7 +101,7 @@ final class Reactions implements TraceSink {
         return isAnyAccepted || isLastRejected;
     }
 
-    boolean hasPeerCrashed() {
+    private boolean hasPeerCrashed() {
         return rows.stream().anyMatch(row -> crashedHosts.contains(row.peer.host()));
     }
 

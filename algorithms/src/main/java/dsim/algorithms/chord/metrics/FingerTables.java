@@ -6,7 +6,9 @@ import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Hint;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -46,9 +48,23 @@ final class FingerTables implements TraceSink {
         return table(member, "Finger table of " + name(member.self()), "finger");
     }
 
-    /** The same table with one line less, for a short answer. */
-    Table brief(Linked member) {
-        return table(member, "", "finger of " + name(member.self()));
+    /** The same table with one line less. If a screen is too short for it, the far fingers remain, which lookups use most. */
+    Answer brief(Linked member) {
+        Table table = table(member, "", "finger of " + name(member.self()));
+        int rows = table.rows().size();
+        return Answer.of()
+                .showing(
+                        table,
+                        new Hint.ShorterForms(
+                                table,
+                                IntStream.range(2, rows)
+                                        .mapToObj(first -> new Table(
+                                                "",
+                                                "The last fingers",
+                                                table.columns(),
+                                                table.leading(),
+                                                table.rows().subList(first, rows)))
+                                        .collect(ImmutableList.toImmutableList())));
     }
 
     private static String name(Peer member) {

@@ -3,7 +3,6 @@ package dsim.algorithms.chord.metrics;
 import com.google.common.collect.Iterables;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.Peer;
-import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
@@ -15,7 +14,7 @@ import java.util.function.Function;
 
 /** Says which fingers the last join has changed. These are the fingers of other members that now point at the newcomer. */
 final class LastJoin implements TraceSink {
-    private static final int NAMES_MAX = 3;
+    private static final int NAMES_MAX = 5;
 
     /** The members in the order in which they became known. A live node learns of other processes only through its pointers. */
     private final Set<Peer> arrivals = new LinkedHashSet<>();
@@ -46,9 +45,7 @@ final class LastJoin implements TraceSink {
             if (!changes.isEmpty()) {
                 return "The join of " + name.apply(newcomer) + " has changed these fingers: "
                         + String.join(", ", Iterables.limit(changes, NAMES_MAX))
-                        + (changes.size() > NAMES_MAX
-                                ? ", and fingers of " + Numbers.counted(changes.size() - NAMES_MAX, "more member")
-                                : "")
+                        + (changes.size() > NAMES_MAX ? " and more" : "")
                         + ".";
             }
         }

@@ -7,10 +7,12 @@ import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Facts;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.RingDiagram;
 import dsim.document.RingDiagram.Link;
@@ -23,6 +25,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +64,9 @@ public final class RingReport implements ReportObserver {
     private final LastJoin lastJoin = new LastJoin();
     private int crashes;
 
+    /** The running nodes that have tried to join in vain, each with its reason. */
+    private final Map<Address, String> outside = new LinkedHashMap<>();
+
     public RingReport(ChordConfig config) {
         this.config = config;
         this.fingers = new FingerTables(config);
@@ -76,6 +82,9 @@ public final class RingReport implements ReportObserver {
         statistics.on(event);
         if (event.subject() instanceof Linked linked) {
             origins.putIfAbsent(event.node(), linked.self());
+            outside.remove(event.node());
+        } else if (event.subject() instanceof NotJoined failed) {
+            outside.put(event.node(), failed.reason());
         } else if (event.subject() instanceof LookedUp lookup) {
             origins.put(event.node(), lookup.self());
             lookup.owner().ifPresent(found -> lookups.put(lookup.path().size(), lookup));
@@ -83,6 +92,7 @@ public final class RingReport implements ReportObserver {
             onAnswered(event.node(), request);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             crashes++;
+            outside.remove(event.node());
         }
     }
 
@@ -129,15 +139,24 @@ public final class RingReport implements ReportObserver {
                 config.begin() == ChordConfig.Beginning.EMPTY ? lastJoin.inWords(ring, fingers, this::nameWithId) : "";
         String collisions = requests.isEmpty() ? "" : config.format().collisionWarning(requests.keys());
         // Crashes add a timeline, an empty line, and often a sentence about refused requests.
-        int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2) - (join.isEmpty() ? 0 : 1);
-        sections.add(requests.table(), fingerTable, requests.answer(room), Answer.of(join, state(), collisions));
+        int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2) - (join.isEmpty() ? 0 : 2);
+        sections.add(
+                requests.table(),
+                fingerTable,
+                requests.answer(room),
+                Answer.of(outside.isEmpty() ? join : outsiders(), state(), collisions));
         if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
             return sections.add(summary).build();
         }
-        return sections.add(
-                        new Paragraphs("", "Lookups", summary.sentences()),
-                        Answer.of().showing(fingers.brief(example)))
+        return sections.add(new Paragraphs("", "Lookups", summary.sentences()), fingers.brief(example))
                 .build();
+    }
+
+    private String outsiders() {
+        Map.Entry<Address, String> first = outside.entrySet().iterator().next();
+        return first.getKey().host()
+                + (outside.size() > 1 ? " and " + Numbers.counted(outside.size() - 1, "other node") : "")
+                + " could not join (" + first.getValue() + "), and so cannot serve requests.";
     }
 
     /** Judges the lookups and the ring. Of a live ring with members in other processes, only the neighbours are known. */
@@ -147,7 +166,12 @@ public final class RingReport implements ReportObserver {
                 .allMatch(ring::isObserved);
         return isComplete
                 ? (statistics.failuresInWords() + " At the end, "
-                                + RingCheck.oneRing(ring, this::name).orElse("the members form one ring") + ".")
+                                + RingCheck.oneRing(ring, this::name)
+                                        .orElse(
+                                                ring.members().size() == 1
+                                                        ? "the ring has one member"
+                                                        : "the members form one ring")
+                                + ".")
                         .strip()
                 : "At the end, "
                         + ChordNarration.linked(

@@ -34,6 +34,7 @@ import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.algorithms.gossip.protocol.RumourId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A peer of the assignment. It registers with more than half of the seeds, merges their lists, connects to other peers, originates
@@ -417,11 +419,14 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         return messageList.add(text);
     }
 
+    /** Neighbours of one dialect get the same object, so that the simulator computes its size and its fingerprint only once. */
     private void forward(Address from, Gossip gossip) {
+        Map<Dialect, Gossip> copies = new EnumMap<>(Dialect.class);
+        Function<Dialect, Gossip> copy =
+                dialect -> new Gossip(new Form(dialect, ""), gossip.text(), gossip.peer(), gossip.number());
         neighbours.forEach((peer, neighbour) -> {
             if (!peer.equals(from)) {
-                Form own = new Form(neighbour.dialect, "");
-                outbox.send(peer, new Gossip(own, gossip.text(), gossip.peer(), gossip.number()));
+                outbox.send(peer, copies.computeIfAbsent(neighbour.dialect, copy));
             }
         });
     }

@@ -31,6 +31,10 @@ final class Template {
     private final String text;
     private final ImmutableList<String> fields;
     private final Pattern pattern;
+
+    /** The text before the first field. It rules out most messages faster than the pattern does. */
+    private final String prefix;
+
     private final Optional<JsonPattern> json;
 
     Template(String text) {
@@ -50,6 +54,7 @@ final class Template {
             from = field.end();
         }
         this.fields = names.build();
+        this.prefix = field.find(0) ? text.substring(0, field.start()) : text;
         this.pattern = Pattern.compile(regex + literal(text.substring(from)));
     }
 
@@ -85,6 +90,8 @@ final class Template {
     Optional<ImmutableMap<String, String>> read(String whole, Optional<Object> parsed) {
         if (json.isPresent()) {
             return parsed.flatMap(json.get()::read);
+        } else if (!whole.startsWith(prefix)) {
+            return Optional.empty();
         }
         Matcher matcher = pattern.matcher(whole);
         return matcher.matches() ? Optional.of(values(matcher)) : Optional.empty();

@@ -162,6 +162,11 @@ final class Deliveries implements TraceSink {
         memberCount--;
     }
 
+    /** Whether a running peer has joined. */
+    boolean hasMembers() {
+        return memberCount > 0;
+    }
+
     /** All messages in the order of their origination. */
     List<Message> messages() {
         return messages;

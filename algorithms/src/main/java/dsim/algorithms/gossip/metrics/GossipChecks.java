@@ -15,6 +15,7 @@ import java.util.Optional;
 /** The conditions that a scenario can expect of a gossip network. */
 final class GossipChecks {
 
+    private static final String LINK_PEERS = "Make sure that two peers can become neighbours";
     private static final String SEND_A_MESSAGE = "Make sure that a message can reach another peer";
 
     private GossipChecks() {}
@@ -61,7 +62,10 @@ final class GossipChecks {
         @Override
         public String explanation() {
             if (deliveries.messages().isEmpty()) {
-                return "no peer has originated a message";
+                return "no peer has originated a message"
+                        + (deliveries.hasMembers()
+                                ? ""
+                                : ", because no running peer has got its lists from the seeds and joined");
             }
             return firstIncomplete()
                     .map(each -> "the message " + each.id + " has reached " + each.reached + " of " + each.audience
@@ -122,7 +126,7 @@ final class GossipChecks {
                         .toList())
                 .quoting(missed::facts)
                 .judging("peer", observed::linked)
-                .advising("Make sure that two peers can become neighbours");
+                .advising(LINK_PEERS);
     }
 
     /**
@@ -134,6 +138,13 @@ final class GossipChecks {
         private final Overlay overlay = new Overlay();
         private Optional<PeerId> due = Optional.empty();
         private long computedAt = -1;
+
+        /** Whether a run without a reported crash is vacuous. Otherwise it is enough that peers have watched each other. */
+        private final boolean needsCrash;
+
+        DeadReported(boolean needsCrash) {
+            this.needsCrash = needsCrash;
+        }
 
         @Override
         public void on(TraceEvent event) {
@@ -152,7 +163,8 @@ final class GossipChecks {
 
         @Override
         public Optional<Judged> judged() {
-            return Optional.of(new Judged(failures.removals(), "crash"));
+            return Optional.of(
+                    needsCrash ? new Judged(failures.removals(), "crash") : new Judged(failures.linked(), "peer"));
         }
 
         @Override
@@ -176,7 +188,7 @@ final class GossipChecks {
 
         @Override
         public String advice() {
-            return "Crash a peer that has a live neighbour";
+            return needsCrash ? "Crash a peer that has a live neighbour" : LINK_PEERS;
         }
 
         @Override

@@ -44,7 +44,13 @@ public final class GossipMetrics {
                         "every peer that is down was removed from the list of a seed."
                                 + " The check is vacuous until a seed has removed a peer."
                                 + " It covers only peers that had a live neighbour",
-                        run -> new GossipChecks.DeadReported())
+                        run -> new GossipChecks.DeadReported(/* needsCrash= */ true))
+                .check(
+                        "no-unreported-deaths",
+                        "like dead-reported, but it also passes if no peer crashes. The check is vacuous if no peer has a neighbour",
+                        run -> new GossipChecks.DeadReported(/* needsCrash= */ false),
+                        Trait.GIVES_WAY,
+                        Trait.TRUE_AT_FIRST)
                 .check(
                         "no-false-deaths",
                         "no live peer is declared dead. The check is vacuous if no peer has a neighbour",

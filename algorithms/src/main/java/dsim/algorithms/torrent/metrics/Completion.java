@@ -1,5 +1,6 @@
 package dsim.algorithms.torrent.metrics;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
@@ -7,8 +8,9 @@ import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,7 +20,11 @@ final class Completion implements Condition {
     private final int nodes;
     private long pieces;
 
-    Completion(Collection<Address> downloaders) {
+    private final ImmutableList<Address> sources;
+    private final Set<Address> down = new HashSet<>();
+
+    Completion(List<Address> sources, List<Address> downloaders) {
+        this.sources = ImmutableList.copyOf(sources);
         this.waiting = new LinkedHashSet<>(downloaders);
         this.nodes = waiting.size();
     }
@@ -30,6 +36,10 @@ final class Completion implements Condition {
             waiting.remove(event.node());
         } else if (event.subject() instanceof PieceCompleted && waiting.contains(event.node())) {
             pieces++;
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            down.add(event.node());
+        } else if (event.kind() == TraceEvent.Kind.START) {
+            down.remove(event.node());
         }
     }
 
@@ -41,7 +51,18 @@ final class Completion implements Condition {
     @Override
     public String explanation() {
         return nodes - waiting.size() + " of " + nodes + " nodes have the file"
-                + (waiting.isEmpty() ? "" : ", but " + waiting.iterator().next().host() + " does not");
+                + (waiting.isEmpty() ? "" : ", but " + lack(waiting.iterator().next()));
+    }
+
+    private String lack(Address node) {
+        if (down.contains(node)) {
+            return node.host() + " has crashed without it";
+        }
+        if (!sources.isEmpty() && down.containsAll(sources)) {
+            return node.host() + " does not, and the file's source, "
+                    + sources.get(0).host() + ", has crashed";
+        }
+        return node.host() + " does not" + (pieces == 0 ? ", and no piece has arrived anywhere" : "");
     }
 
     @Override

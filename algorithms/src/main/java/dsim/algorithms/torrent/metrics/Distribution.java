@@ -9,6 +9,8 @@ import dsim.algorithms.torrent.server.FileTransfer;
 import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.check.Condition;
 import dsim.network.Bandwidth;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The distribution of a file to many nodes, with what limits it: sizes and bandwidths.
@@ -129,9 +131,13 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
 
     /** Whether every node that needs the file has received it. */
     public Condition isComplete() {
-        return new Completion(parties.stream()
-                .filter(party -> !party.hasFile())
+        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()));
+    }
+
+    private List<Address> nodes(Predicate<Party> which) {
+        return parties.stream()
+                .filter(which)
                 .flatMap(party -> party.nodes().stream())
-                .toList());
+                .toList();
     }
 }

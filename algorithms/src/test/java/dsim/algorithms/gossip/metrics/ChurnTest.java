@@ -49,7 +49,7 @@ class ChurnTest {
                 classroom.restart(rng.between(crash.plusMillis(1), crash.plusSeconds(50)), victim, rng.chance(0.5));
             }
         }
-        GossipChecks.DeadReported reported = classroom.listen(new GossipChecks.DeadReported());
+        GossipChecks.DeadReported reported = classroom.listen(new GossipChecks.DeadReported(true));
         Condition falseDeaths = classroom.listen(GossipChecks.noFalseDeaths());
         Condition duplicates = classroom.listen(GossipChecks.noDuplicateDelivery());
         GossipChecks.SeedsKnow seedsKnow = classroom.listen(new GossipChecks.SeedsKnow());
