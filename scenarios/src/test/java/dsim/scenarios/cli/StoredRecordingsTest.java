@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Since 0.8.0, each release has stored a recording of every {@code live} and {@code serve} command. */
 class StoredRecordingsTest {
@@ -56,5 +58,19 @@ class StoredRecordingsTest {
         assertEquals(
                 List.of(),
                 needed.stream().filter(name -> !stored.contains(name)).toList());
+    }
+
+    @Test
+    void keepTheNextBlockInJson() {
+        String json = Shell.in(directory)
+                .run(
+                        "replay",
+                        RELEASES.resolve("0.9.0/recordings/live-bitcoin.rec").toString(),
+                        "--json")
+                .out();
+
+        assertEquals(
+                64,
+                JsonMapper.shared().readTree(json).at("/next/hash").asString().length());
     }
 }

@@ -138,12 +138,13 @@ public final class RecordingReplay {
             console.out().print(PlainText.escaped(report.title()) + "\n\n");
             narration.print();
         }
-        files.print(
-                console,
-                files.isJson() || report.summary().isEmpty()
-                        ? report
-                        : ReplayReport.withVerdictOfRun(report, report.status(), report.summary()));
-        files.write(report);
+        // In JSON, suggested commands would replace a section with the key "next", such as Bitcoin's next block.
+        Document data = report.withNext(ImmutableList.of());
+        Document text = report.summary().isEmpty()
+                ? report
+                : ReplayReport.withVerdictOfRun(report, report.status(), report.summary());
+        files.print(console, files.isJson() ? data : text);
+        files.write(data);
     }
 
     private static Facts facts(LiveReplayRun replay) {
