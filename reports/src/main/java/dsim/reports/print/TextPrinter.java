@@ -70,7 +70,8 @@ public final class TextPrinter {
      * warnings, and then its later sentences. Its last line then says that a part is missing. Warnings among the evidence take the place of
      * the document's warnings.
      *
-     * <p>If the trail has {@link Hint.ShorterForms}, the answer has to fit one screen.
+     * <p>If the trail has {@link Hint.ShorterForms}, the answer has to fit one screen. If the sentence above the trail, which states
+     * the failure, would scroll off the screen, it moves below the other sentences.
      */
     private static String brief(Document document, TextStyle style) {
         Answer answer = Answer.in(document.sections());
@@ -85,10 +86,11 @@ public final class TextPrinter {
         String more = MORE;
         int linesMax =
                 shorter.stream().anyMatch(hint -> Headline.isTrail(hint.section())) ? SCREEN_LINES : FAILURE_LINES_MAX;
+        String text;
         while (true) {
-            String text = onScreen(document, style, Iterables.concat(evidence, warnings), shorter, sentences, more);
+            text = onScreen(document, style, Iterables.concat(evidence, warnings), shorter, sentences, more);
             if (trail < 0 || text.lines().count() <= linesMax) {
-                return text;
+                break;
             } else if (evidence.size() > trail + 1) {
                 evidence.remove(evidence.size() - 1);
             } else if (!warnings.isEmpty()
@@ -100,10 +102,27 @@ public final class TextPrinter {
             } else if (!sentences.isEmpty()) {
                 sentences.remove(sentences.size() - 1);
             } else {
-                return text;
+                break;
             }
             more = MORE + " (a part of this answer did not fit here)";
         }
+        if (trail > 0 && evidence.get(trail - 1) instanceof Paragraphs failure && scrollsAway(failure, text, style)) {
+            evidence.remove(trail - 1);
+            sentences.addAll(failure.paragraphs());
+            return onScreen(document, style, Iterables.concat(evidence, warnings), shorter, sentences, more);
+        }
+        return text;
+    }
+
+    /** Whether the beginning of a section is off the screen when the prompt follows the text. The terminal wraps long commands. */
+    private static boolean scrollsAway(Section section, String text, TextStyle style) {
+        TextPrinter alone = new TextPrinter(style, true);
+        alone.section(section);
+        String rest = text.substring(Math.max(0, text.indexOf(alone.text.toString())));
+        return rest.lines()
+                        .mapToInt(line -> 1 + (PlainText.size(line) - 1) / style.width())
+                        .sum()
+                >= SCREEN_LINES;
     }
 
     /** If it makes the answer fit a screen, joins the sentences into one paragraph, and then uses shorter forms of the evidence. */

@@ -9,6 +9,7 @@ import dsim.document.Document;
 import dsim.document.Listing;
 import dsim.document.Status;
 import java.util.Collections;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +30,22 @@ class ShortAnswerTest {
         assertEquals(fits, text.contains("Duties"), text);
         assertEquals(!fits, text.contains("did not fit"), text);
         assertTrue(text.lines().count() <= 32, text);
+    }
+
+    @Test
+    void keepsTheSentenceOfAFailureOnTheLastScreen() {
+        for (int rows = 1; rows <= 40; rows++) {
+            Answer answer = Answer.of("The check fails.", "A remark.")
+                    .showing(new Listing("story", "", ImmutableList.copyOf(Collections.nCopies(rows, "p1 crashes"))))
+                    .leadingWith(1);
+
+            String text = TextPrinter.print(
+                    Document.of("A run", Status.FAIL, "1 check failed", ImmutableList.of(answer)),
+                    new TextStyle(80, true, false));
+
+            String rest = text.substring(text.indexOf("The check fails."));
+            assertTrue(rest.lines().count() < 24, text);
+            assertEquals(rows <= 16, rest.contains("p1 crashes"), text);
+        }
     }
 }
