@@ -88,7 +88,7 @@ final class CycleReport implements ReportObserver {
             String title = isSample ? "The first detector of each group" : "Detectors";
             sections.add(
                     detectors(title),
-                    Answer.of(ranked.isEmpty() ? "No detector finds a profitable cycle." : "", withoutQuotes())
+                    Answer.of(ranked.isEmpty() ? "No detector finds a profitable cycle." : "")
                             .showing(detectors(isSample ? title : "")));
         }
         if (!ranked.isEmpty()) {
@@ -103,16 +103,6 @@ final class CycleReport implements ReportObserver {
         }
         clock.text().ifPresent(warning -> sections.add(Answer.of(warning + ".")));
         return sections.build();
-    }
-
-    private String withoutQuotes() {
-        long empty = run.nodes().stream()
-                .filter(node -> !used.contains(node) && !tooOld.contains(node))
-                .count();
-        return empty == 0 || used.isEmpty()
-                ? ""
-                : "No quote reaches " + Numbers.counted(empty, "detector")
-                        + ": a feed does not repeat quotes for a detector that subscribes later, or that has lost them.";
     }
 
     private static Table gains(List<Route> ranked) {

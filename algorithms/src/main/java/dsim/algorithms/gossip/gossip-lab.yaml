@@ -10,7 +10,7 @@ stop: {done-between: 150s..30min}
 network: {latency: 5ms..50ms}
 
 nodes:
-  seed: {run: gossip-lab-seed, count: 3, params: {dialect: degrees}}
+  seed: {run: gossip-lab-seed, count: 3}
   peer:
     run: gossip-lab-peer
     count: 10

@@ -59,8 +59,7 @@ final class Completion implements Condition {
             return node.host() + " has crashed without it";
         }
         if (!sources.isEmpty() && down.containsAll(sources)) {
-            return node.host() + " does not, and the file's source, "
-                    + sources.get(0).host() + ", has crashed";
+            return node.host() + " does not (the source '" + sources.get(0).host() + "' has crashed)";
         }
         return node.host() + " does not" + (pieces == 0 ? ", and no piece has arrived anywhere" : "");
     }
