@@ -16,7 +16,6 @@ nodes:
     params:
       repeat: true   # each detector gets all prices, once
       repeat-after: never
-      repeat: true   # as in a live feed, each subscriber gets the whole table
       script: |
         0,EUR,USD,1.10
         0,GBP,USD,1.25
