@@ -17,7 +17,8 @@ import java.util.OptionalDouble;
  * }</pre>
  *
  * <p>An address that is no node, such as the address of a key, can have an appearance too. It is a mark on the ring if it has a
- * {@link #turn}. If it has only a {@link #path}, its label stands in the middle of the picture.
+ * {@link #turn}. If it has only a {@link #path}, its label stands in the middle of the picture. If it has neither, its first {@linkplain
+ * #tables table} is a card below the nodes. The cards form a chain, in which a card without a {@link #pointer} has a broken link.
  *
  * @see Algorithm.Builder#appearances
  */
@@ -38,6 +39,7 @@ public final class Appearance {
     private String news = "";
     private ImmutableList<Address> links = ImmutableList.of();
     private ImmutableList<Table> tables = ImmutableList.of();
+    private ImmutableList<Appearance> stages = ImmutableList.of();
 
     private Appearance(String label) {
         this.label = label;
@@ -64,6 +66,7 @@ public final class Appearance {
         copy.news = news;
         copy.links = links;
         copy.tables = tables;
+        copy.stages = stages;
         return copy;
     }
 
@@ -213,7 +216,21 @@ public final class Appearance {
         return name;
     }
 
-    /** Makes this change an important event: the player steps to it, and shows a sentence without a full stop. */
+    /**
+     * Shows the working of a single event, such as the rounds of a calculation. The player steps through these looks before it shows this
+     * appearance. The first stages of all nodes and marks are one step, and so on. A stage's {@link #news} is the caption of its step.
+     */
+    public Appearance stages(List<Appearance> before) {
+        Appearance copy = copy();
+        copy.stages = ImmutableList.copyOf(before);
+        return copy;
+    }
+
+    public ImmutableList<Appearance> stages() {
+        return stages;
+    }
+
+    /** Makes this change a chapter to which the player can jump, with a sentence without a full stop. */
     public Appearance news(String sentence) {
         Appearance copy = copy();
         copy.news = sentence;

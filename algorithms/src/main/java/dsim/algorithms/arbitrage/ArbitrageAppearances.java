@@ -49,6 +49,8 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         Object subject = event.subject();
         if (event.kind() == TraceEvent.Kind.DELIVER && subject instanceof FeedMessage.Quotes message) {
             return learn(message.quotes()) ? ImmutableMap.copyOf(ring()) : ImmutableMap.of();
+        } else if (subject instanceof BellmanFordWork work) {
+            return ImmutableMap.copyOf(rounds(work));
         } else if (subject instanceof CycleFound cycle) {
             boolean isNew = finder.isEmpty() || !isLatest(cycle.cycle());
             found.merge(node, 1, Integer::sum);
@@ -87,6 +89,51 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
             return ImmutableMap.of(node, detector(node, "").news(node.host() + " receives quotes again"));
         }
         return ImmutableMap.of();
+    }
+
+    /** Shows the distances at the currencies round by round, and then the edge that can still be relaxed. */
+    private Map<Address, Appearance> rounds(BellmanFordWork work) {
+        currencies.addAll(work.currencies());
+        currencies.addAll(work.cycle().currencies());
+        Map<Address, Appearance> ring = ring();
+        for (Currency currency : work.currencies()) {
+            double turn = (double) currencies.headSet(currency).size() / currencies.size();
+            List<Appearance> stages =
+                    new ArrayList<>(List.of(Appearance.of(currency + " 0").turn(turn)));
+            double before = 0;
+            for (BellmanFordWork.Round round : work.rounds()) {
+                double distance = work.distance(round, currency);
+                Appearance look = Appearance.of(currency + " " + BellmanFordWork.text(distance))
+                        .turn(turn);
+                stages.add(distance < before ? look.group("its distance has fallen") : look);
+                before = distance;
+            }
+            ring.put(mark(currency), stages.get(stages.size() - 1).stages(stages));
+        }
+        Appearance weights = edges(work.cycle().steps());
+        List<Appearance> captions = new ArrayList<>(List.of(
+                weights.news("Bellman–Ford gives each exchange the weight −ln(rate), and starts all distances at 0")));
+        work.rounds()
+                .forEach(
+                        round -> captions.add(weights.news("round " + round.number() + " of " + (work.vertexCount() - 1)
+                                + ": Bellman–Ford relaxes all " + Numbers.grouped(work.edgeCount()) + " edges")));
+        ring.put(
+                CYCLE,
+                edges(List.of(work.relaxable().step()))
+                        .wrong("can still be relaxed")
+                        .stages(captions));
+        return ring;
+    }
+
+    /** Consecutive exchanges as arrows with their weights. */
+    private static Appearance edges(List<Step> steps) {
+        List<Address> path = new ArrayList<>(List.of(mark(steps.get(0).from())));
+        steps.forEach(step -> path.add(mark(step.to())));
+        return Appearance.of("")
+                .path(path)
+                .pathLabels(Lists.transform(
+                        steps,
+                        step -> BellmanFordWork.text(-StrictMath.log(step.rate().doubleValue()))));
     }
 
     /** Returns whether a currency is new. */

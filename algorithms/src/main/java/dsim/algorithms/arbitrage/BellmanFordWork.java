@@ -92,11 +92,11 @@ public record BellmanFordWork(
                                 + Numbers.significant(-cycle.logFactor(), 4) + "."));
     }
 
-    private double distance(Round round, Currency currency) {
+    double distance(Round round, Currency currency) {
         return round.distances().get(currencies.indexOf(currency));
     }
 
-    private static String text(double number) {
+    static String text(double number) {
         return Numbers.fixed(number, DECIMALS);
     }
 }

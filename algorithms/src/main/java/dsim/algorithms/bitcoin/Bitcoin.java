@@ -24,6 +24,7 @@ import dsim.algorithms.bitcoin.client.ClientConfig;
 import dsim.algorithms.bitcoin.metrics.BitcoinAppearances;
 import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
 import dsim.algorithms.bitcoin.metrics.BlockSpread;
+import dsim.algorithms.bitcoin.metrics.ChainAppearances;
 import dsim.algorithms.bitcoin.metrics.Fetches;
 import dsim.algorithms.bitcoin.metrics.SpreadAnswer;
 import dsim.algorithms.bitcoin.peer.BitcoinPeer;
@@ -92,7 +93,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         "peers.failed", COUNT, "peers that did not deliver the block, by reason", Fetches::failures))
                 .report("bitcoin-block", ClientReport::new)
                 .narrator(BitcoinNarration.SENTENCES)
-                .appearances(run -> BitcoinAppearances::ofClient)
+                .appearances(run -> new ChainAppearances())
                 .live(
                         "bitcoin",
                         "fetches a Bitcoin block, tampers with it, and reports why nodes reject it",

@@ -12,6 +12,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
 import dsim.algorithm.Tolerance;
+import dsim.algorithms.election.ElectionAppearances;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
@@ -49,6 +50,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
                 .metric(ElectionDescription.firstElection(ChangRobertsMessage.class, ImmutableMap.of()))
                 .observedTheory(ChangRobertsTheory::of)
+                .appearances(ElectionAppearances::onRing)
                 .narrator(() -> new ElectionNarration(ChangRobertsMessage.COUNTED, ChangRobertsMessage::content))
                 .build());
     }

@@ -23,8 +23,11 @@ import java.util.function.ToDoubleFunction;
 /** A chart of how far each clock truly is from the correct time, and how far off its node claims to be at most. */
 final class ClockChart implements ReportObserver {
 
-    /** The maximum number of lines that remain distinguishable with the areas around them. */
-    private static final int CLOCKS_MAX = 5;
+    /** The maximum number of lines that remain distinguishable. */
+    static final int CLOCKS_MAX = 5;
+
+    /** More areas than these would cover each other. */
+    private static final int AREAS_MAX = 2;
 
     /** More readings of a clock than these are closer than a pixel. */
     private static final int READINGS_MAX = 1500;
@@ -42,11 +45,7 @@ final class ClockChart implements ReportObserver {
         } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             if (reading.isTrueTimeKnown()) {
-                List<Reading> readings = clocks.computeIfAbsent(event.node(), first -> new ArrayList<>());
-                readings.add(reading);
-                if (readings.size() > READINGS_MAX) {
-                    thin(readings);
-                }
+                add(reading, clocks.computeIfAbsent(event.node(), first -> new ArrayList<>()));
             }
         }
     }
@@ -61,8 +60,12 @@ final class ClockChart implements ReportObserver {
         }
     }
 
-    /** Removes every second reading. */
-    private static void thin(List<Reading> readings) {
+    /** Adds a reading, and removes every second reading if there are too many. */
+    static void add(Reading reading, List<Reading> readings) {
+        readings.add(reading);
+        if (readings.size() <= READINGS_MAX) {
+            return;
+        }
         List<Reading> kept = new ArrayList<>();
         for (int i = 0; i < readings.size(); i += 2) {
             kept.add(readings.get(i));
@@ -76,20 +79,32 @@ final class ClockChart implements ReportObserver {
         if (clocks.isEmpty()) {
             return ImmutableList.of();
         }
-        Chart.Builder chart = Chart.titled(
-                        "clocks", "Clocks", Axis.linear("time [s]"), Axis.linear("ahead of the correct time [ms]"))
-                .describedAs(
-                        "How far each clock is ahead of the correct time, with the largest error that its node claims")
-                .caption(caption());
-        clocks.entrySet().stream()
-                .limit(CLOCKS_MAX)
-                .forEach(clock -> chart.with(line(clock.getKey().host(), clock.getValue())));
-        return ImmutableList.of(chart.build());
+        long withBounds = clocks.values().stream()
+                .filter(readings -> readings.stream().anyMatch(Reading::hasBound))
+                .count();
+        // JSON always has the bounds.
+        return ImmutableList.of(
+                chart("clocks", "", true),
+                chart(
+                        "",
+                        corrected.isEmpty() ? "Clocks" : "The remaining error of the clocks",
+                        withBounds > 0 && withBounds <= AREAS_MAX));
     }
 
-    private String caption() {
+    private Chart chart(String key, String title, boolean hasAreas) {
+        Chart.Builder chart = Chart.titled(
+                        key, title, Axis.linear("time [s]"), Axis.linear("ahead of the correct time [ms]"))
+                .describedAs("How far each clock is ahead of the correct time")
+                .caption(caption(hasAreas));
+        clocks.entrySet().stream()
+                .limit(CLOCKS_MAX)
+                .forEach(clock -> chart.with(line(clock.getKey().host(), clock.getValue(), hasAreas)));
+        return chart.build();
+    }
+
+    private String caption(boolean hasAreas) {
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
-        if (clocks.values().stream().flatMap(List::stream).anyMatch(Reading::hasBound)) {
+        if (hasAreas) {
             sentences.add("The area around a line is the node's own claim: the clock that it follows is in there.");
         }
         if (!corrected.isEmpty()) {
@@ -101,10 +116,10 @@ final class ClockChart implements ReportObserver {
         return String.join(" ", sentences.build());
     }
 
-    private static Series line(String name, List<Reading> readings) {
+    private static Series line(String name, List<Reading> readings, boolean hasArea) {
         double[] at = values(readings, reading -> reading.timeNanos() / NANOS);
         double[] offsets = values(readings, reading -> reading.offsetNanos() / MILLIS);
-        return readings.stream().noneMatch(Reading::hasBound)
+        return !hasArea || readings.stream().noneMatch(Reading::hasBound)
                 ? Series.line(name, at, offsets)
                 : Series.banded(
                         name,
@@ -114,7 +129,7 @@ final class ClockChart implements ReportObserver {
                         values(readings, reading -> (reading.offsetNanos() + reading.boundNanos()) / MILLIS));
     }
 
-    private static double[] values(List<Reading> readings, ToDoubleFunction<Reading> value) {
+    static double[] values(List<Reading> readings, ToDoubleFunction<Reading> value) {
         return readings.stream().mapToDouble(value).toArray();
     }
 }

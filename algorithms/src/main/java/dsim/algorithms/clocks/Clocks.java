@@ -174,6 +174,7 @@ public final class Clocks implements AlgorithmProvider {
                         "largest difference between two clocks after their first corrections; restarted clocks count"
                                 + " from their next correction",
                         TrueClocks::skew))
+                .report("convergence", run -> new ConvergenceChart())
                 .report("clocks", run -> new ClockChart());
     }
 

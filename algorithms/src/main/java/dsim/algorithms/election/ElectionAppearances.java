@@ -3,6 +3,7 @@ package dsim.algorithms.election;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
+import dsim.algorithm.Deployment;
 import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.ElectionObservation.Joined;
@@ -32,6 +33,19 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
 
     /** Whether a node has started an election since all agreed. */
     private boolean hasElected;
+
+    /** The places of the nodes on their ring, as shares of a turn; empty if they form no ring. */
+    private final Map<Address, Double> turns = new HashMap<>();
+
+    /** The appearances of an election on a ring. Beside other algorithms, the picture has no room for the ring. */
+    public static ElectionAppearances onRing(Deployment<?> run) {
+        ElectionAppearances appearances = new ElectionAppearances();
+        List<Address> ring = run.others().isEmpty() ? run.nodes() : List.of();
+        for (int i = 0; i < ring.size(); i++) {
+            appearances.turns.put(ring.get(i), (double) i / ring.size());
+        }
+        return appearances;
+    }
 
     /** Notes where a member listens. Returns whether it is no node of this election. */
     public boolean learn(ProcessId id, Address listener) {
@@ -76,7 +90,11 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         Appearance own = of(leadership.status(node));
         boolean isFirstElection = !hasElected && electing.contains(node) && event.timeNanos() > 0;
         hasElected = !leadership.isAgreed() && (hasElected || electing.contains(node));
-        changed.put(node, isFirstElection || wasAgreed != leadership.isAgreed() ? own.news(news(event, own)) : own);
+        changed.put(
+                node,
+                isFirstElection || wasAgreed != leadership.isAgreed()
+                        ? own.news(news(event, state(leadership.status(node), Appearance::of)))
+                        : own);
         return ImmutableMap.copyOf(changed);
     }
 
@@ -98,42 +116,52 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
                 : own.pointer().isPresent() ? node + " " + own.label() : node + " " + own.group();
     }
 
+    /** The label begins with the member's id, unless the node's name already shows the id. */
     private Appearance of(MemberStatus member) {
-        if (!member.up()) {
-            return Appearance.of("").group("takes no part");
-        } else if (member.leader().isEmpty()) {
-            return electing.contains(member.node())
-                    ? Appearance.of("electing").group("is electing").share(1)
-                    : Appearance.of("no leader").wrong("knows no leader");
-        }
-        ProcessId id = member.leader().get();
-        return id.equals(member.self()) ? leader(member) : follower(id);
+        String id = member.self().toString();
+        boolean isInName = member.node().host().replaceFirst("^\\D+", "").equals(id);
+        Appearance look = state(
+                member, words -> Appearance.of(isInName ? words : "id " + id + (words.isEmpty() ? "" : ", " + words)));
+        Double turn = turns.get(member.node());
+        return turn == null ? look : look.turn(turn);
     }
 
-    private Appearance leader(MemberStatus member) {
+    private Appearance state(MemberStatus member, Function<String, Appearance> labelled) {
+        if (!member.up()) {
+            return labelled.apply("").group("takes no part");
+        } else if (member.leader().isEmpty()) {
+            return electing.contains(member.node())
+                    ? labelled.apply("electing").group("is electing").share(1)
+                    : labelled.apply("no leader").wrong("knows no leader");
+        }
+        ProcessId id = member.leader().get();
+        return id.equals(member.self()) ? leader(member, labelled) : follower(id, labelled);
+    }
+
+    private Appearance leader(MemberStatus member, Function<String, Appearance> labelled) {
         if (!member.isLive()) {
-            return Appearance.of("was leading");
+            return labelled.apply("was leading");
         } else if (leadership.holders().size() > 1) {
-            return Appearance.of("one of " + leadership.holders().size() + " leaders")
+            return labelled.apply("one of " + leadership.holders().size() + " leaders")
                     .wrong("leads beside another leader");
         }
         Optional<MemberStatus> higher = leadership.statuses().stream()
                 .filter(other -> other.isLive() && order.isAbove(other.self(), member.self()))
                 .max((one, other) -> order.compare(one.self(), other.self()));
-        return higher.map(other -> Appearance.of("leader, but " + other.node().host() + " outranks it")
+        return higher.map(other -> labelled.apply("leader, but " + other.node().host() + " outranks it")
                         .wrong("leads although a running node outranks it"))
-                .orElse(Appearance.of(""));
+                .orElse(labelled.apply(""));
     }
 
-    private Appearance follower(ProcessId id) {
+    private Appearance follower(ProcessId id, Function<String, Appearance> labelled) {
         Address leader = nodes.get(id);
         if (leader == null) {
-            Appearance follower = Appearance.of("follows " + id).group("follows " + id);
+            Appearance follower = labelled.apply("follows " + id).group("follows " + id);
             return Optional.ofNullable(listeners.get(id)).map(follower::pointer).orElse(follower);
         }
-        Appearance follower = Appearance.of("follows " + leader.host()).pointer(leader);
+        Appearance follower = labelled.apply("follows " + leader.host()).pointer(leader);
         return leadership.holders().contains(leader)
-                ? follower.group(follower.label())
+                ? follower.group("follows " + leader.host())
                 : follower.wrong("follows a node that does not lead");
     }
 }

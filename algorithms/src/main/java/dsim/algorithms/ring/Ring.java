@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
+import dsim.algorithms.election.ElectionAppearances;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
@@ -71,6 +72,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
                 .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
                 .observedTheory(RingTheory::of)
+                .appearances(ElectionAppearances::onRing)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))
                 .build());
     }

@@ -45,7 +45,7 @@ public final class HtmlPrinter {
         h1 { font-size: 21px; line-height: 1.25; margin: 0 0 10px; overflow-wrap: anywhere; }
         h2 { font-size: 20px; margin: 36px 0 10px; }
         p { margin: 10px 0; overflow-wrap: anywhere; }
-        .answer { margin: 8px 0; font-size: 15px; line-height: 1.4; }
+        .answer { margin: 8px 0; font-size: 15px; line-height: 1.4; } .answer span { display: block; margin: 2px 0; }
         .verdict { margin: 0 0 8px; padding: 4px 12px; border: 1px solid var(--line);
           border-left: 6px solid currentColor; border-radius: 4px; background: var(--panel); }
         .verdict span { color: var(--ink); margin-left: 8px; }
@@ -161,7 +161,7 @@ public final class HtmlPrinter {
     }
 
     private void content(Document document) {
-        String answer = String.join(" ", Answer.in(document.sections()).sentences());
+        List<String> answer = Answer.in(document.sections()).sentences();
         element("h1", document.title());
         Headline.question(document)
                 .ifPresent(question -> html.append("<p class=\"answer\"><b>")
@@ -177,7 +177,11 @@ public final class HtmlPrinter {
             element("p", document.summary());
         }
         if (!answer.isEmpty()) {
-            html.append("<p class=\"answer\">").append(escaped(answer)).append("</p>\n");
+            html.append("<p class=\"answer\">")
+                    .append(answer.stream()
+                            .map(sentence -> "<span>" + escaped(sentence) + "</span>")
+                            .collect(Collectors.joining(" ")))
+                    .append("</p>\n");
         }
         sections(document.sections());
         if (!document.next().isEmpty()) {

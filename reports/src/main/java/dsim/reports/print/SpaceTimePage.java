@@ -54,8 +54,8 @@ public final class SpaceTimePage {
             "input");
 
     /** The parts of the player, which {@code player.js} puts together. */
-    private static final ImmutableList<String> PLAYER_SCRIPTS =
-            ImmutableList.of("pace", "looks", "moment", "rumours", "geometry", "labels", "stage", "panel", "controls");
+    private static final ImmutableList<String> PLAYER_SCRIPTS = ImmutableList.of(
+            "pace", "looks", "moment", "rumours", "geometry", "labels", "boxes", "steps", "stage", "panel", "controls");
 
     private SpaceTimePage() {}
 

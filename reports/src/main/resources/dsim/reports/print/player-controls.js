@@ -5,8 +5,10 @@ function createControls(root, act) {
   const row = make('div', root, {className: 'controls'});
   const button = (textContent, title, onclick, className = '') => make('button', row, {type: 'button', textContent, title, onclick, className});
   const toggle = button('▶ Play', 'play or pause (space)', () => act.toggle(), 'toggle');
-  button('‹ Back', 'the previous event that matters (key ,)', () => act.step(-1));
-  button('Next ›', 'the next event that matters (key .)', () => act.step(1));
+  button('«', 'the previous chapter (key ,)', () => act.jump(-1)).setAttribute('aria-label', 'Previous chapter');
+  button('‹ Back', 'the previous step (key ←)', () => act.step(-1));
+  button('Next ›', 'the next step (key →)', () => act.step(1));
+  button('»', 'the next chapter (key .)', () => act.jump(1)).setAttribute('aria-label', 'Next chapter');
   const clock = make('span', row, {className: 'clock', title: 'the time in the run'});
   const track = make('div', row, {className: 'track'});
   const marks = make('div', track, {className: 'marks'});
@@ -14,13 +16,16 @@ function createControls(root, act) {
   scrubber.setAttribute('aria-label', 'Time');
   const speed = make('select', row, {title: 'speed (keys - and +)'});
   SPEEDS.forEach(factor => make('option', speed, {value: factor, textContent: factor + '×', selected: factor === 1}));
+  button('Full screen', 'only the picture, for a lecture (key f)', act.present).hidden = !document.fullscreenEnabled;
 
   const changeSpeed = by => speed.selectedIndex = Math.max(0, Math.min(SPEEDS.length - 1, speed.selectedIndex + by));
-  const commands = {' ': () => act.toggle(), ',': () => act.step(-1), '.': () => act.step(1), '-': () => changeSpeed(-1),
-    '+': () => changeSpeed(1), r: () => act.scrub(0)};
+  const commands = {' ': () => act.toggle(), ',': () => act.jump(-1), '.': () => act.jump(1), '-': () => changeSpeed(-1),
+    '+': () => changeSpeed(1), r: () => act.scrub(0), f: act.present,
+    ArrowLeft: () => act.step(-1), ArrowRight: () => act.step(1), PageUp: () => act.step(-1), PageDown: () => act.step(1)};
   document.addEventListener('keydown', event => {
-    const isTaken = event.target.matches('textarea, select, summary, input:not([type=range])')
-        || event.key === ' ' && event.target.matches('button');
+    const isTaken = event.key.startsWith('Page') ? !document.fullscreenElement
+        : event.target.matches('textarea, select, summary, input:not([type=range])')
+        || event.key === ' ' && event.target.matches('button') || event.key.startsWith('Arrow') && event.target.matches('.plot canvas');
     if (!isTaken && !root.hidden && !event.ctrlKey && !event.metaKey && !event.altKey && Object.hasOwn(commands, event.key)) {
       event.preventDefault();
       commands[event.key]();

@@ -16,9 +16,8 @@ function createLabelRoom(discs, radius, width, height) {
   const touches = (box, [x, y]) =>
     Math.hypot(Math.max(0, Math.abs(x - box.x) - box.half), Math.max(0, Math.abs(y - box.y) - box.high + 1)) < radius;
 
-  /** The middle of the first line of a label, or nothing if there is no room. */
-  return function place(lines, [x, y], distance, [centreX, centreY]) {
-    const half = Math.max(...lines.map(line => measure(line.text) * (line.isBold ? 1.12 : 1))) / 2, high = lines.length * LINE / 2;
+  /** Takes the first free place beside a point. */
+  function take(half, high, [x, y], distance, [centreX, centreY]) {
     const outwards = ([dx, dy]) => dx * (x - centreX) + dy * (y - centreY);
     for (const [dx, dy] of [...DIRECTIONS].sort((a, b) => outwards(b) - outwards(a))) {
       const box = {half, high, y: y + dy * distance + Math.sign(dy) * high,
@@ -26,9 +25,26 @@ function createLabelRoom(discs, radius, width, height) {
       if (box.y >= high && box.y <= height - high && !taken.some(other => overlaps(box, other))
           && !discs.some(disc => touches(box, disc.point))) {
         taken.push(box);
-        return [box.x, box.y - high + LINE - 3, LINE];
+        return box;
       }
     }
+  }
+
+  return {
+    /** The middle of the first line of a label, or nothing if there is no room. */
+    label(lines, point, distance, centre) {
+      const half = Math.max(...lines.map(line => measure(line.text) * (line.isBold ? 1.12 : 1))) / 2, high = lines.length * LINE / 2;
+      const box = take(half, high, point, distance, centre);
+      return box && [box.x, box.y - high + LINE - 3, LINE];
+    },
+    /** Keeps later boxes away from a point. */
+    spare: ([x, y], half = 6) => taken.push({x, y, half, high: 8}),
+    /** The middle of a box near a point. Without any room, the box stands in a corner. */
+    box(half, high, point) {
+      let box;
+      for (let distance = 16; !box && distance < width / 2; distance += 16) box = take(half, high, point, distance, [width / 2, height / 2]);
+      return box ?? {x: half + 1, y: high + 1};
+    },
   };
 }
 
@@ -36,10 +52,10 @@ function createLabelRoom(discs, radius, width, height) {
  * Writes the names and labels of a moment. Where room is short, rare states come first, and names shrink to their numbers.
  *
  * @param write draws a text around a point
+ * @param place finds room for a label; see createLabelRoom
  */
-function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour, selected}, write) {
+function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour, selected}, write, place) {
   const FEW = 10, BOLD = 'bold ' + FONT;
-  const place = createLabelRoom(nodes, radius, geometry.width, geometry.height);
   const middle = geometry.ring.centre ?? [geometry.width / 2, geometry.height / 2];
   const fits = text => radius > 7.5 && measure(text) < 2 * radius + (radius < 13 ? 1 : 4);
   const familyOf = node => node.name.replace(/\d+$/, ''), stateOf = node => `${node.outage} ${node.roles.length} ${node.look.group}`;
@@ -70,15 +86,16 @@ function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour
   function linesOf({name, look, outage, roles, isStarted}, hasName) {
     const state = [outage, ...roles.map(role => role.label).filter(role => !look.label.includes(role))].filter(Boolean).join(', ');
     const ofRole = roles.length ? colour.series[roles[0].look] : undefined;
+    const words = look.label === name || isCommon(look) ? '' : look.label, parts = words.length > 20 ? words.split(', ') : [words];
     return [{text: hasName ? name : '', style: isStarted ? colour.ink : colour.faint},
       {text: state, style: outage ? colour.series[1] : ofRole, isBold: true},
-      {text: look.label === name || isCommon(look) ? '' : (look.isWrong && look.label ? '✗ ' : '') + look.label,
-        style: tintOf(look, colour) ?? ofRole ?? colour.ink, isBold: look.isWrong || roles.length > 0}].filter(line => line.text);
+      ...parts.map((text, i) => ({text: (look.isWrong && text && i === parts.length - 1 ? '✗ ' : '') + text,
+        style: tintOf(look, colour) ?? ofRole ?? colour.ink, isBold: look.isWrong || roles.length > 0}))].filter(line => line.text);
   }
 
   /** Returns whether there was room. */
   function label(thing, lines, distance, centre) {
-    const [x, y, step] = lines.length && place(lines, thing.point, distance, centre) || [];
+    const [x, y, step] = lines.length && place.label(lines, thing.point, distance, centre) || [];
     if (!step) return false;
     lines.forEach((line, i) => write(line.text, x, y + i * step, line.style, line.isBold ? BOLD : FONT));
     thing.written = lines.map(line => line.text);
@@ -90,7 +107,10 @@ function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour
     pathLabels.forEach((text, i) => {
       const [from, to] = [path[i], path[i + 1]].map(stop => things[stop]?.point);
       // A label stands before the middle of its arrow, so that the labels of opposite arrows do not meet.
-      if (from && to) write(text, 0.7 * from[0] + 0.3 * to[0], 0.7 * from[1] + 0.3 * to[1] + 4, colour.ink, BOLD, 10);
+      if (!from || !to) return;
+      const [x, y] = from.map((start, axis) => 0.7 * start + 0.3 * to[axis]);
+      write(text, x, y + 4, colour.ink, BOLD, 10);
+      place.spare([x, y], measure(text) / 2);
     });
   }
   for (const mark of marks.filter(each => each.point && each.look.label).slice(-NAMED_MAX)) {

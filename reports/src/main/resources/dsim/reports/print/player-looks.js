@@ -5,10 +5,10 @@ const PLAIN = {label: ''};
 /** The most rows of cells that are drawn, and their height in pixels. */
 const ROWS_MAX = 12, ROW_HEIGHT = 20;
 
-/** The look of each node and mark at an instant. */
-function looksAt({scene: {looks}}, nanos) {
-  return looks.changes.map(({times, looks: numbers}) =>
-    nanos >= looks.end ? PLAIN : looks.all[numbers[first(times.length, i => times[i] > nanos) - 1]] ?? PLAIN);
+/** The look of each node and mark at an instant, and within that instant at a step of the narration. */
+function looksAt({scene: {looks}}, nanos, step = Infinity) {
+  return looks.changes.map(({times, steps, looks: numbers}) =>
+    nanos >= looks.end ? PLAIN : looks.all[numbers[first(times.length, i => times[i] > nanos || steps[i] > step) - 1]] ?? PLAIN);
 }
 
 /** The nodes that have a row of cells at some time. */
@@ -16,6 +16,9 @@ const nodesWithRows = ({scene: {looks, places}}) =>
   places.map((_, node) => node).filter(node => looks.changes[node].looks.some(look => looks.all[look].row)).slice(0, ROWS_MAX);
 
 const rowsHeight = run => run.rows.length && (run.rows.length + 1) * ROW_HEIGHT + 8;
+
+/** The height of the rows and the cards below the nodes. */
+const footHeight = run => rowsHeight(run) + (run.scene.looks.all.some(look => look.isCard) ? CARDS_HEIGHT : 0);
 
 const tintOf = (look, colour) => look.isWrong ? colour.bad : colour.series[look.colour];
 

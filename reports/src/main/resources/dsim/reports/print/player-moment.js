@@ -5,8 +5,8 @@ const FLIGHT_MIN = 350, CROSS_STAYS = 800;
 const FLIGHTS_MAX = 2000;
 
 /** The picture at one moment of the playback and of the run: the nodes with their states, the messages on their way, and the cuts. */
-function momentAt(run, pace, millis, nanos) {
-  const {places, width} = run.scene, looks = looksAt(run, nanos);
+function momentAt(run, pace, millis, nanos, step) {
+  const {places, width} = run.scene, looks = looksAt(run, nanos, step?.number);
   const isNow = span => span.from <= nanos && (nanos < span.to || span.to >= run.end);
   const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / width, y: y / 1000, outage: '', roles: [],
     isStarted: !(run.startTimes[node] > nanos), look: looks[node]}));
@@ -17,12 +17,14 @@ function momentAt(run, pace, millis, nanos) {
     else if (node) node.roles.push(span);
   }
   const cuts = run.scene.cuts.filter(isNow), partition = cuts.findLast(cut => cut.isPartition);
-  const apart = partition && Math.min(1, (millis - pace.millisAt(partition.from)) / 300,
+  const apart = partition && Math.min(1, step ? 1 : (millis - pace.millisAt(partition.from)) / 300,
       partition.to >= run.end ? 1 : (pace.millisAt(partition.to) - millis) / 300);
-  const all = flightsAt(run, pace, millis, nanos), oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
+  const all = step?.flights ?? flightsAt(run, pace, millis, nanos);
+  const oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
   const flights = oneIn === 1 ? all : all.filter(flight => (Math.imul(flight.sent, 0x9e3779b1) >>> 16) % oneIn === 0);
   const links = run.scene.lines.filter(([, , from, to]) => from <= nanos && nanos < to).map(line => line.slice(0, 2));
-  return {nanos, nodes, marks, links, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
+  const actor = run.node[step?.event];
+  return {nanos, actor, nodes, marks, links, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
 }
 
 /** The messages on their way, each with the share of it that it has covered. A lost one stops short of its receiver. */

@@ -10,15 +10,6 @@ function recentEvents(run, nanos, count, isWanted) {
 /** Whether an event is an observation that the player can put into words. */
 const isTold = (run, event) => run.kinds[run.kind[event]] === 'observation' && (run.sentences.has(event) || !hidesFields(run, event));
 
-/** The latest sentence of the algorithm, with its time. Where it has none, the latest observation of a node takes its place. */
-function narrationAt(run, nanos) {
-  const {narration} = run.scene, sentence = latest(narration, nanos);
-  if (narration.length > run.changes.length && (narration.length < 2000 || nanos <= narration.at(-1).at)) return sentence;
-  const [event] = run.scene.hasNews ? [] : recentEvents(run, nanos, 1, i => isTold(run, i));
-  if (event === undefined || sentence?.at >= run.time[event]) return sentence;
-  return {at: run.time[event], text: run.sentences.get(event) ?? `${run.nodes[run.node[event]]}: ${inPlainWords(run, event)}`};
-}
-
 /** Says what the look of a node shows. */
 function describeLook({label, group, pointer}, nodes) {
   const target = nodes[pointer]?.name;

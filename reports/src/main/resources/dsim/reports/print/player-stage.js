@@ -14,7 +14,7 @@ function addMark(pen, look, x, y, size) {
 function createStage(canvas) {
   const FEW_FLIGHTS = 120, LABELLED_MAX = 10;
   const pen = canvas.getContext('2d');
-  let run, moment, colour, geometry, radius, width, height;
+  let run, moment, colour, geometry, radius, width, height, zoom;
 
   /** Messages keep to the right, so that both directions can be seen. */
   function pointOnWay({from, to}, share) {
@@ -108,6 +108,22 @@ function createStage(canvas) {
     }
   }
 
+  /** Draws a message of a step as a bold arrow with a large mark. */
+  function drawInFocus(flight, place) {
+    const look = run.look[flight.type], style = colour.series[look % 6];
+    const [from, to] = [0, flight.reach].map(share => ({point: pointOnWay(flight, share), look: {place: flight.isOver}}));
+    drawArrow(from, to, style, 3);
+    pen.beginPath();
+    if (flight.isOver) {
+      addCross(flight.point, 9);
+      stroke(colour.bad, 4);
+    } else {
+      addMark(pen, look, ...flight.point, 7);
+      fill(style, 1);
+    }
+    [0.3, 0.4, 0.5, 0.6, 0.7].forEach(share => place.spare(pointOnWay(flight, share)));
+  }
+
   /** An arrow to the rim of a node or mark. A bent one keeps clear of the nodes that it passes on a ring. */
   function drawArrow(from, to, style, lineWidth, isBent = false) {
     if (!from.point || !to.point || from === to) return;
@@ -161,6 +177,9 @@ function createStage(canvas) {
       pen.beginPath();
       pen.arc(x, y, role ? Math.max(radius, 7) : radius, 0, 2 * Math.PI);
     };
+    pen.beginPath();
+    if (position === moment.actor) pen.arc(x, y, radius + 5, 0, 2 * Math.PI);
+    fill(colour.ink, 0.25);
     addDisc();
     fill(colour.paper, 1);
     if (tint) fill(tint, ofGroup && !node.outage ? 0.1 : radius < 10 && !node.outage ? 1 : 0.35);
@@ -191,10 +210,13 @@ function createStage(canvas) {
     fill(tintOf(look, colour) ?? colour.faint, 1);
   }
 
+  /** In full screen, the picture is drawn as if it were small, and then enlarged with all its labels. */
   function draw(ofRun, now, colours, selected) {
-    const isSame = run === ofRun && width === canvas.clientWidth && height === canvas.clientHeight, scale = devicePixelRatio;
-    [run, moment, colour, width, height] = [ofRun, now, colours, canvas.clientWidth, canvas.clientHeight];
-    if (!isSame) geometry = createGeometry(run, width, height - rowsHeight(run));
+    zoom = document.fullscreenElement ? Math.max(1, Math.min(canvas.clientWidth / 720, canvas.clientHeight / (400 + rowsHeight(ofRun)))) : 1;
+    const size = [canvas.clientWidth / zoom, canvas.clientHeight / zoom];
+    const isSame = run === ofRun && width === size[0] && height === size[1], scale = devicePixelRatio * zoom;
+    [run, moment, colour, width, height] = [ofRun, now, colours, ...size];
+    if (!isSame) geometry = createGeometry(run, width, height - footHeight(run));
     if (canvas.width !== Math.round(width * scale)) canvas.width = Math.round(width * scale);
     if (canvas.height !== Math.round(height * scale)) canvas.height = Math.round(height * scale);
     pen.setTransform(scale, 0, 0, scale, 0, 0);
@@ -202,25 +224,29 @@ function createStage(canvas) {
     radius = moment.partition && width < 500 ? Math.max(2, (1 - 0.3 * moment.apart) * geometry.radius) : geometry.radius;
     moment.nodes.forEach(node => node.point = geometry.pointOf(node));
     if (moment.partition) geometry.separate(moment.partition.parts.map(part => part.map(node => moment.nodes[node])), moment.apart);
-    moment.marks.filter(mark => mark.look.place).forEach(placeMark);
+    moment.marks.filter(mark => mark.look.place && !mark.look.isCard).forEach(placeMark);
     const byType = run.names.map(() => []);
     for (const flight of moment.flights) {
       flight.point = pointOnWay(flight, flight.share);
-      byType[flight.type].push(flight);
+      if (!flight.content) byType[flight.type].push(flight);
     }
+    const inFocus = moment.flights.filter(flight => flight.content), place = createLabelRoom(moment.nodes, radius, width, geometry.height);
     drawNetwork();
     drawTrail();
     byType.forEach((flights, type) => flights.length && drawFlights(type, flights));
     drawArrows(selected);
+    inFocus.forEach(flight => drawInFocus(flight, place));
     moment.nodes.forEach((node, position) => drawNode(node, position, position === selected));
     moment.marks.filter(mark => mark.point && mark.look.isOnRing).forEach(drawMark);
-    drawLabels({moment, geometry, radius, colour, selected}, write);
+    drawLabels({moment, geometry, radius, colour, selected}, write, place);
+    drawContents(pen, run, inFocus, place, colour);
+    drawCards(pen, moment.marks.map(mark => mark.look).filter(look => look.isCard), geometry.height + rowsHeight(run), width, colour);
     if (run.rows.length) drawRows(pen, run.rows.map(node => moment.nodes[node]), geometry.height, width, colour);
   }
 
   /** The position of the node at a point, or -1; and else the message that is near it. */
   function find(x, y) {
-    const distance = ({point}) => Math.hypot(point[0] - x, point[1] - y);
+    const distance = ({point}) => Math.hypot(point[0] - x / zoom, point[1] - y / zoom);
     const nearest = (things, most) => things.filter(thing => distance(thing) <= most).sort((a, b) => distance(a) - distance(b))[0];
     const node = moment.nodes.indexOf(nearest(moment.nodes, radius + 3));
     return {node, flight: node < 0 ? nearest(moment.flights.filter(flight => !flight.isOver), 18) : undefined};

@@ -11,9 +11,9 @@ function createPlayer(parent, colours, onTime) {
   canvas.setAttribute('role', 'img');
   canvas.setAttribute('aria-label', 'The nodes, and the messages between them');
   const caption = make('p', root, {className: 'caption'});
-  const headline = make('b', caption), narration = make('span', caption);
+  const headline = make('b', caption), subline = make('span', caption);
   headline.setAttribute('aria-live', 'polite');
-  const controls = createControls(root, {toggle: () => isPlaying ? pause() : play(), step, scrub: moveTo});
+  const controls = createControls(root, {toggle: () => isPlaying ? pause() : play(), step, jump, present, scrub: moveTo});
   const side = make('div', root, {className: 'side'});
   const groups = make('ul', side, {className: 'groups'});
   const types = make('div', side, {className: 'types'}), note = make('p', side, {className: 'note'});
@@ -25,17 +25,16 @@ function createPlayer(parent, colours, onTime) {
 
   const stage = createStage(canvas);
   let run, pace, colour, moment, stops, clicked, millis = 0, nanos = 0, selected = -1, isPlaying = false, frame, frameTime;
+  let steps, current = -1; // the position of the step that is shown, or -1 between the steps
   new ResizeObserver(() => run && draw()).observe(canvas);
 
   function draw(isMoved = false) {
-    moment = momentAt(run, pace, millis, nanos);
+    const shown = steps[current] && {...steps[current], flights: flightsOf(run, steps[current], steps)};
+    moment = momentAt(run, pace, millis, nanos, shown);
     stage.draw(run, moment, colour, selected);
     controls.show(millis, moment.nanos, isPlaying);
-    const event = latest(run.scene.captions, nanos), sentence = narrationAt(run, nanos);
     const listed = clicked?.at === nanos ? clicked : latest(run.scene.story, nanos);
-    const isCurrent = sentence && sentence.at > (event?.at ?? -1) && millis - pace.millisAt(sentence.at) < SENTENCE_STAYS;
-    setText(headline, event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '');
-    setText(narration, isCurrent ? sentence.text : '');
+    writeCaption();
     fillGroups(moment, groups, colour);
     setText(note, describeStage(run, moment));
     fillTables(tables, moment.nodes[selected]?.look.tables);
@@ -43,6 +42,16 @@ function createPlayer(parent, colours, onTime) {
     [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));
     onTime(moment.nanos, isMoved);
     player.ondraw(moment.nodes[selected], isPlaying);
+  }
+
+  /** A step's sentence is the headline, above its chapter. While time runs, the chapter is the headline, because it changes less often. */
+  function writeCaption() {
+    const event = latest(run.scene.captions, steps[current + 1]?.at === nanos && current >= 0 ? nanos - 1 : nanos);
+    const title = event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '', sentence = latest(steps, nanos);
+    const isRecent = sentence?.at > (event?.at ?? -1) && millis - pace.millisAt(sentence.at) < SENTENCE_STAYS;
+    setText(headline, steps[current]?.text ?? title);
+    headline.classList.toggle('long', headline.textContent.length > 125);
+    setText(subline, current >= 0 ? `step ${current + 1} of ${steps.length}${title && ' · ' + title}` : isRecent ? sentence.text : '');
   }
 
   function advance(now) {
@@ -57,7 +66,7 @@ function createPlayer(parent, colours, onTime) {
   function play() {
     if (isPlaying) return;
     if (millis >= pace.length) millis = nanos = 0;
-    [isPlaying, frameTime] = [true, undefined];
+    [isPlaying, frameTime, current] = [true, undefined, -1];
     frame = requestAnimationFrame(advance);
   }
 
@@ -69,13 +78,13 @@ function createPlayer(parent, colours, onTime) {
   }
 
   function moveTo(time) {
-    [millis, nanos] = [time, pace.nanosAt(time)];
+    [millis, nanos, current] = [time, pace.nanosAt(time), -1];
     draw(true);
   }
 
   /** Sets the time of the run exactly, which the time of the playing cannot. */
   function setInstant(instant) {
-    [millis, nanos] = [pace.millisAt(instant), Math.min(run.end, Math.round(instant))];
+    [millis, nanos, current] = [pace.millisAt(instant), Math.min(run.end, Math.round(instant)), -1];
   }
 
   function goTo(instant) {
@@ -89,7 +98,30 @@ function createPlayer(parent, colours, onTime) {
     goTo(row.at);
   }
 
+  /** From a chapter, the next step is the first step of the chapter's instant. */
   function step(direction) {
+    pause();
+    const isOver = nanos >= run.end && millis > 0, coming = isOver ? steps.length : first(steps.length, i => steps[i].at >= nanos);
+    const next = current >= 0 ? current + direction : coming + Math.min(0, direction);
+    setInstant(steps[next]?.at ?? (direction > 0 ? run.end : 0));
+    current = steps[next] ? next : -1;
+    draw(true);
+  }
+
+  /** Switches to the full screen and back. A run that has played by itself starts again, so that the audience does not see its end. */
+  function present() {
+    if (document.fullscreenElement) {
+      document.exitFullscreen();
+      return;
+    }
+    const hasPlayed = isPlaying || current < 0 && millis >= pace.length;
+    pause();
+    if (hasPlayed) goTo(0);
+    document.activeElement.blur(); // otherwise, the space bar would press the button again
+    root.requestFullscreen();
+  }
+
+  function jump(direction) {
     const before = isPlaying ? pace.nanosAt(millis - 700) : nanos;
     goTo(direction > 0 ? stops.find(stop => stop > nanos) ?? run.end : stops.findLast(stop => stop < before) ?? 0);
   }
@@ -107,10 +139,10 @@ function createPlayer(parent, colours, onTime) {
     if (flight) player.onmessage(flight.sent, identity(run, flight.sent));
   }
 
-  /** The times of the events that matter. Of an algorithm without news, these include sentences that are well apart from others. */
+  /** The times of the chapters. Of an algorithm without news, these include sentences that are well apart from others. */
   function findStops() {
     const times = [...run.scene.stops, ...run.scene.trail.map(row => row.at)];
-    for (const {at} of run.scene.hasNews ? [] : run.scene.narration) {
+    for (const {at} of run.scene.hasNews ? [] : steps) {
       if (times.every(time => Math.abs(pace.millisAt(time) - pace.millisAt(at)) > 2500)) times.push(at);
     }
     return times.sort((a, b) => a - b);
@@ -124,7 +156,7 @@ function createPlayer(parent, colours, onTime) {
     run.changes.forEach(event => run.startTimes[run.node[event]] ??= run.time[event]);
     run.rumours = run.scene.links.length ? findRumours(run) : [];
     run.rows = nodesWithRows(run);
-    root.style.setProperty('--rows', rowsHeight(run) + 'px');
+    root.style.setProperty('--rows', footHeight(run) + 'px');
     root.classList.toggle('wide', run.scene.width > 1300 && run.scene.places.length > 3 || run.scene.cuts.some(cut => cut.isPartition));
     root.classList.toggle('grouped', run.scene.looks.all.some(look => look.group));
     const hasTrail = run.scene.trail.length > 0;
@@ -132,6 +164,7 @@ function createPlayer(parent, colours, onTime) {
     story.setAttribute('aria-label', hasTrail ? 'Trail of the failure' : 'Main events');
     if (hasTrail) root.prepend(story); else side.append(story);
     run.scene.story = [run.scene.trail, run.scene.story].find(rows => rows.length) ?? run.scene.captions;
+    steps = findSteps(run);
     stops = findStops();
     root.hidden = false;
     controls.load(run, pace);
@@ -187,12 +220,13 @@ function createPlayer(parent, colours, onTime) {
     },
     /** The current picture as data, for scripts and tests. */
     drawn: () => moment && {nanos: moment.nanos, isPlaying, caption: headline.textContent, length: pace.length,
+      step: current, steps: steps.length, cards: moment.marks.map(mark => mark.look).filter(look => look.isCard),
       nodes: moment.nodes.map(({name, outage, roles, point, look, written = []}) =>
         ({name, outage, point, roles: roles.map(role => role.label), look, written})),
       marks: moment.marks.filter(mark => mark.point),
       links: moment.links.map(ends => ends.map(node => run.nodes[node])),
-      messages: moment.flights.map(({sent, share, isOver, point, type}) =>
-        ({identity: identity(run, sent), share, isLost: isOver, point, look: run.look[type]}))},
+      messages: moment.flights.map(({sent, share, isOver, point, type, content}) =>
+        ({identity: identity(run, sent), share, isLost: isOver, point, content, look: run.look[type]}))},
   };
   return player;
 }

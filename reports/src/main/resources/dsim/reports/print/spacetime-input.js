@@ -1,9 +1,11 @@
 const KEYS = [
   [['space'], 'play and pause'],
-  [[',', '.'], 'the previous and the next event that matters'],
+  [['←', '→'], 'the previous and the next step; after a click into the diagram, earlier and later'],
+  [[',', '.'], 'the previous and the next chapter'],
+  [['f'], 'full screen, in which Page Up and Page Down step too'],
   [['-', '+', 'r'], 'play slower, faster, and from the beginning'],
   [['wheel', 'w', 's'], 'zoom in and out'],
-  [['drag', 'a', 'd', '←', '→'], 'earlier and later'],
+  [['drag', 'a', 'd'], 'earlier and later'],
   [['↑', '↓'], 'other nodes, if they do not all fit'],
   [['0'], 'the whole run'],
   [['j', 'k'], 'next and previous event'],
@@ -67,7 +69,7 @@ function listenToKeys(view, go, redraw, {root, canvas, search, keys}) {
   }
 
   function onKey(event) {
-    if (event.ctrlKey || event.metaKey || event.altKey || keys.open || !view.run) return;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || keys.open || !view.run) return;
     if (event.target === search) {
       if (event.key === 'Enter' || event.key === 'Escape') {
         canvas.focus();

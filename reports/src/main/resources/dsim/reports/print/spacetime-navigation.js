@@ -9,15 +9,23 @@ function createNavigation(view, on) {
   const styles = new Map(); // of the types of messages, by name
   let opened = null; // the last mark that was centred
 
+  /** The colour and the mark follow from a type's name, so that they are the same on every page. No two types of a run share both. */
+  function lookOf(type) {
+    // With this factor, the main types of the shipped algorithms differ in colour.
+    let look = [...type.toUpperCase()].reduce((hash, letter) => (hash * 32630 + letter.codePointAt(0)) % 1000003, 0) % 36;
+    while ([...styles.values()].some(style => style.look === look)) look++;
+    return look;
+  }
+
   /** Replaces the run. Nothing of the new one is selected or hidden. In a variant of the run before, all types keep their looks. */
   function load(run, isVariant) {
-    run.looks = run.names.map((_, name) => name).filter(name => run.counts[name]) // in the order of the chart of messages
-        .sort((a, b) => run.counts[b] - run.counts[a] || (run.names[a] < run.names[b] ? -1 : 1));
+    run.looks = run.names.map((_, name) => name).filter(name => run.counts[name])
+        .sort((a, b) => run.names[a] < run.names[b] ? -1 : 1);
     run.isHeartbeat = run.names.map((_, name) => run.scene.heartbeats?.includes(name));
     if (!isVariant) styles.clear();
     for (const name of run.looks.filter(each => !styles.has(run.names[each]))) {
       const bold = [...styles.values()].filter(style => !style.isHeartbeat).length, isHeartbeat = run.isHeartbeat[name];
-      styles.set(run.names[name], {look: styles.size, isHeartbeat, dash: isHeartbeat ? [2, 3] : DASHES[bold % DASHES.length]});
+      styles.set(run.names[name], {look: lookOf(run.names[name]), isHeartbeat, dash: isHeartbeat ? [2, 3] : DASHES[bold % DASHES.length]});
     }
     run.dash = run.names.map(name => styles.get(name)?.dash ?? []);
     run.look = run.names.map(name => styles.get(name)?.look ?? -1);

@@ -58,9 +58,11 @@ final class AnimatedStyles {
             String shown = "";
             long since = 0;
             for (Step step : steps) {
-                String next = part.of(position, step.look(), step.atNanos());
+                String next = step.look().isCard() ? "" : part.of(position, step.look(), step.atNanos());
                 if (!next.equals(shown)) {
-                    svg.during(since, step.atNanos(), shown);
+                    if (since < step.atNanos()) {
+                        svg.during(since, step.atNanos(), shown);
+                    }
                     shown = next;
                     since = step.atNanos();
                 }

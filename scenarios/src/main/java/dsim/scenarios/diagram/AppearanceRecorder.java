@@ -14,9 +14,11 @@ import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -31,7 +33,7 @@ final class AppearanceRecorder {
     /** The most cells in a row. A longer row keeps its last cells. */
     static final int CELLS_MAX = 40;
 
-    private static final int LABEL_MAX = 40;
+    private static final int LABEL_MAX = 50;
     private static final int TEXT_MAX = 200;
 
     /** The length up to which the news of one instant are joined. */
@@ -55,7 +57,13 @@ final class AppearanceRecorder {
             ImmutableList<String> path,
             ImmutableList<Table> tables,
             ImmutableList<String> pathLabels,
-            Row row) {}
+            Row row) {
+
+        /** Whether a mark with this state stands among the nodes. Other marks are cards. */
+        boolean isPlaced() {
+            return turn.isPresent() || !path.isEmpty();
+        }
+    }
 
     /**
      * A row of cells; one without a title does not exist.
@@ -64,12 +72,14 @@ final class AppearanceRecorder {
      */
     record Row(String title, int skipped, ImmutableList<String> cells, int marked) {}
 
-    record Change(long atNanos, String node, State state) {}
+    /** A new state, and the position of the first of the {@link Steps} that shows it. */
+    record Change(long atNanos, int step, String node, State state) {}
 
     /** The changes of appearance, oldest first. */
     final List<Change> changes = new ArrayList<>();
 
     final LinkRecorder links = new LinkRecorder();
+    final Steps steps = new Steps();
 
     /** The sentences of each instant. */
     final NavigableMap<Long, String> news = new TreeMap<>();
@@ -102,23 +112,60 @@ final class AppearanceRecorder {
         sources.add(algorithm.appearances(scenario.deployment(algorithm)));
     }
 
-    void on(TraceEvent event) {
-        if (endNanos.isPresent()) {
-            return;
+    /**
+     * Records how an event changes the picture.
+     *
+     * @param sentence the narration of the event, which makes it a step; may be empty
+     * @param recorded the event in the diagram
+     */
+    void on(TraceEvent event, String sentence, Optional<RecordedEvent> recorded) {
+        List<Map.Entry<Address, Appearance>> changed = endNanos.isPresent() ? List.of() : changesOf(event);
+        recordStages(event, changed);
+        if (!sentence.isEmpty()) {
+            steps.add(event, sentence, recorded);
         }
-        long nanos = event.timeNanos();
-        if (event.kind() == TraceEvent.Kind.CRASH && latest.containsKey(nameOf(event.node()))) {
-            record(nanos, event.node(), Appearance.of(""));
+        for (Map.Entry<Address, Appearance> each : changed) {
+            record(event, each.getKey(), each.getValue());
         }
-        for (Function<TraceEvent, Map<Address, Appearance>> source : sources) {
-            source.apply(event).forEach((node, appearance) -> record(nanos, node, appearance));
-        }
-        if (changes.size() + news.size() > CHANGES_MAX) {
-            endNanos = OptionalLong.of(nanos);
+        if (endNanos.isEmpty() && changes.size() + news.size() > CHANGES_MAX) {
+            endNanos = OptionalLong.of(event.timeNanos());
         }
     }
 
-    private void record(long nanos, Address address, Appearance appearance) {
+    private List<Map.Entry<Address, Appearance>> changesOf(TraceEvent event) {
+        List<Map.Entry<Address, Appearance>> changed = new ArrayList<>();
+        if (event.kind() == TraceEvent.Kind.CRASH && latest.containsKey(nameOf(event.node()))) {
+            changed.add(Map.entry(event.node(), Appearance.of("")));
+        }
+        for (Function<TraceEvent, Map<Address, Appearance>> source : sources) {
+            source.apply(event).forEach((node, appearance) -> changed.add(Map.entry(node, appearance)));
+        }
+        return changed;
+    }
+
+    private void recordStages(TraceEvent event, List<Map.Entry<Address, Appearance>> changed) {
+        for (int number = 0; !changed.isEmpty() && !steps.isFull(); number++) {
+            Map<Address, Appearance> stage = new LinkedHashMap<>();
+            for (Map.Entry<Address, Appearance> each : changed) {
+                if (number < each.getValue().stages().size()) {
+                    stage.put(each.getKey(), each.getValue().stages().get(number));
+                }
+            }
+            if (stage.isEmpty()) {
+                return;
+            }
+            String caption = stage.values().stream()
+                    .map(Appearance::news)
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .orElse("…");
+            steps.add(event, Ascii.truncate(caption, TEXT_MAX, "…"), Optional.empty());
+            stage.forEach((node, look) -> record(event, node, look.news("")));
+        }
+    }
+
+    private void record(TraceEvent event, Address address, Appearance appearance) {
+        long nanos = event.timeNanos();
         String node = nameOf(address);
         if (!appearance.name().isEmpty() && !ownNodes.contains(node)) {
             names.put(node, cut(appearance.name(), LABEL_MAX));
@@ -127,9 +174,11 @@ final class AppearanceRecorder {
             news.merge(nanos, Ascii.truncate(appearance.news(), TEXT_MAX, "…"), AppearanceRecorder::both);
         }
         links.record(nanos, node, Lists.transform(appearance.links(), this::nameOf));
-        Change change = new Change(nanos, node, state(appearance));
+        Change change = new Change(nanos, steps.showing(event), node, state(appearance));
         Integer before = latest.get(node);
-        if (before != null && changes.get(before).atNanos() == nanos) {
+        if (before != null
+                && changes.get(before).atNanos() == nanos
+                && changes.get(before).step() == change.step()) {
             changes.set(before, change);
         } else if (before == null || !changes.get(before).state().equals(change.state())) {
             latest.put(node, changes.size());

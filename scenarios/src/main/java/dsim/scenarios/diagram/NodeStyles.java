@@ -31,9 +31,15 @@ final class NodeStyles {
      * @param pointer a position; -1 if there is none
      * @param place of a mark
      */
-    record Look(State state, int colour, int pointer, List<Integer> path, Optional<Point2D> place) {}
+    record Look(State state, int colour, int pointer, List<Integer> path, Optional<Point2D> place) {
 
-    record Step(long atNanos, Look look) {}
+        boolean isCard() {
+            return place.isPresent() && !state.isPlaced() && !state.tables().isEmpty();
+        }
+    }
+
+    /** A look from an instant on. Within that instant, it begins with one of the {@link Steps}. */
+    record Step(long atNanos, int number, Look look) {}
 
     /** The looks of each node and mark, in the order of time. */
     final List<List<Step>> steps = new ArrayList<>();
@@ -63,7 +69,7 @@ final class NodeStyles {
         this.endNanos = recorded.endNanos;
         for (Change change : recorded.changes) {
             boolean isMark =
-                    change.state().turn().isPresent() || !change.state().path().isEmpty();
+                    change.state().isPlaced() || !change.state().tables().isEmpty();
             if (isMark && names.position(change.node()) < 0 && marks.size() < Scene.NODES_MAX) {
                 marks.putIfAbsent(change.node(), nodes + marks.size());
             }
@@ -106,6 +112,7 @@ final class NodeStyles {
                 .forEach(text -> cellColours.putIfAbsent(text, COLOURS.get(cellColours.size() % COLOURS.size())));
         own.add(new Step(
                 change.atNanos(),
+                change.step(),
                 new Look(
                         state,
                         colour,
@@ -147,11 +154,14 @@ final class NodeStyles {
         for (List<Step> own : steps) {
             own.forEach(step -> numbers.putIfAbsent(step.look(), numbers.size()));
             changes.add(ImmutableMap.of(
-                    "times", own.stream().map(Step::atNanos).toList(),
+                    "times",
+                    own.stream().map(Step::atNanos).toList(),
+                    "steps",
+                    own.stream().map(Step::number).toList(),
                     "looks",
-                            own.stream()
-                                    .map(step -> numbers.getOrDefault(step.look(), 0))
-                                    .toList()));
+                    own.stream()
+                            .map(step -> numbers.getOrDefault(step.look(), 0))
+                            .toList()));
         }
         ImmutableMap.Builder<String, Object> json = ImmutableMap.builder();
         endNanos.ifPresent(nanos -> json.put("end", nanos));
@@ -184,6 +194,7 @@ final class NodeStyles {
         }
         look.place().ifPresent(at -> {
             json.put("place", Scene.json(at));
+            json.put("isCard", look.isCard());
             json.put("isOnRing", state.turn().isPresent());
         });
         if (!state.tables().isEmpty()) {

@@ -172,7 +172,8 @@ final class Scene {
                 .put("trail", recorded.trail.stream().map(this::json).toList())
                 .put("onset", onsetNanos)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
-                .put("narration", json(recorded.narration))
+                .put("steps", recorded.appearances.steps.json())
+                .put("hasMoreSteps", recorded.appearances.steps.isFull())
                 .put(
                         "sentences",
                         recorded.events.stream()

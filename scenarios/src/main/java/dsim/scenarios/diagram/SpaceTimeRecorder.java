@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Records the events of a run for its space-time diagram. Of a run with more than {@value #MESSAGES_MAX} messages, it keeps an
@@ -54,8 +54,8 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
     /** Later events get no sentence. */
     private static final int NARRATED_MAX = 20_000;
 
-    /** The number of instants that get a sentence below the picture. */
-    private static final int SENTENCES_MAX = 2000;
+    /** A hash of 256 bits, of which a caption shows only the ends. */
+    private static final Pattern HASH = Pattern.compile("\\b([0-9a-f]{12})[0-9a-f]{46}([0-9a-f]{6})\\b");
 
     private record Timer(int node, Object timer) {}
 
@@ -76,9 +76,6 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
 
     /** One in so many messages outside of the period in full; a power of two. */
     int oneIn = 1;
-
-    /** The last sentence of each instant, by its time in nanoseconds. */
-    final Map<Long, String> narration = new TreeMap<>();
 
     final AppearanceRecorder appearances = new AppearanceRecorder();
     final FailureOnset onset = new FailureOnset();
@@ -247,8 +244,19 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
     @Override
     public void on(TraceEvent event) {
         String sentence = narrate(event);
-        appearances.on(event);
+        int before = events.size();
         onset.on(event);
+        record(event, sentence);
+        appearances.on(
+                event,
+                sentence,
+                events.size() > before ? Optional.of(events.get(events.size() - 1)) : Optional.empty());
+        if (messages > MESSAGES_MAX || events.size() > EVENTS_MAX) {
+            thin();
+        }
+    }
+
+    private void record(TraceEvent event, String sentence) {
         if (isUnaddressed(event)) {
             unaddressed += event.kind() == Kind.SEND ? 1 : 0;
             return;
@@ -275,22 +283,19 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
             case STORAGE -> add(event);
             default -> handle(event, add(event));
         }
-        if (messages > MESSAGES_MAX || events.size() > EVENTS_MAX) {
-            thin();
-        }
     }
 
-    /** Adds the narrator's sentence about an event to the narration, and returns it. Empty if there is none. */
+    /** The narrator's sentence about an event; empty if there is none. */
     private String narrate(TraceEvent event) {
         if (narrator.isEmpty() || narrated == NARRATED_MAX) {
             return "";
         }
-        String sentence = cut(narrator.get().sentence(event).orElse(""));
+        String sentence = narrator.get()
+                .sentence(event)
+                .map(text -> cut(HASH.matcher(text).replaceAll("$1…$2")))
+                .orElse("");
         if (!sentence.isEmpty()) {
             narrated++;
-            if (narration.size() < SENTENCES_MAX) {
-                narration.put(event.timeNanos(), sentence);
-            }
         }
         return sentence;
     }

@@ -151,6 +151,8 @@ final class StageLayout {
     private void circle(List<String> members, Box2D area, boolean hasServers) {
         double first =
                 members.size() == 1 ? (hasServers ? 0.25 : 0.75) : members.size() == 2 ? (hasServers ? 0 : 0.75) : 0;
+        // Otherwise, one member would stand in the way from the server to the opposite member.
+        first += hasServers && members.size() == 4 ? 0.125 : 0;
         for (int i = 0; i < members.size(); i++) {
             places.put(members.get(i), onCircle(area, first + (double) i / members.size()));
         }

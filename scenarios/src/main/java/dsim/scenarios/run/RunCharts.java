@@ -26,6 +26,7 @@ final class RunCharts {
     private static final double NANOS = 1e9;
     private static final int LANES_MAX = 24;
     private static final int TYPES_MAX = 4;
+    private static final int VALUES_MIN = 40;
 
     /** The maximum number of time bins in a chart. */
     private static final int BINS_MAX = 64;
@@ -130,6 +131,11 @@ final class RunCharts {
         return more > 0 ? ", the " + TYPES_MAX + " most frequent of " + types().size() : "";
     }
 
+    /** A chart of a handful of values says nothing. Without a title, it appears only in JSON. */
+    private static String title(String words, long values) {
+        return values < VALUES_MIN ? "" : words;
+    }
+
     /** The message rate over time, by type. */
     private Chart flow() {
         double seen = result.virtualNanos() / (double) observed.binNanos();
@@ -141,7 +147,11 @@ final class RunCharts {
         Arrays.setAll(x, i -> i * bin);
         Chart.Builder chart = Chart.titled(
                         "flow",
-                        "Messages over time",
+                        title(
+                                "Messages over time",
+                                observed.sent().values().stream()
+                                        .flatMapToLong(Arrays::stream)
+                                        .sum()),
                         Axis.linear("time [s]"),
                         Axis.linear("messages per second").holding(0, 0))
                 .caption("Messages sent, by type" + moreTypes() + ".");
@@ -162,7 +172,7 @@ final class RunCharts {
         boolean isWide = millis[0] > 0 && millis[millis.length - 1] > LOG_FROM * millis[0];
         return Chart.titled(
                         "delays",
-                        "Delay of messages",
+                        title("Delay of messages", millis[0] < millis[millis.length - 1] ? millis.length : 1),
                         isWide ? Axis.log("delay [ms]") : Axis.linear("delay [ms]"),
                         Axis.linear("share of messages").holding(0, 1))
                 .caption("Time from sending to delivery. Lost messages are left out; of duplicates, the first counts.")

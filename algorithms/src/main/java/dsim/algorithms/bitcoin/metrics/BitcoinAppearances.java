@@ -72,9 +72,13 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
         return ImmutableMap.of();
     }
 
-    private Appearance tip(Address node, int height, Hash256 hash) {
+    static String lastDigits(Hash256 hash) {
         String digits = hash.toString();
-        String block = "best block " + height + " (…" + digits.substring(digits.length() - SHOWN_DIGITS) + ")";
+        return "…" + digits.substring(digits.length() - SHOWN_DIGITS);
+    }
+
+    private Appearance tip(Address node, int height, Hash256 hash) {
+        String block = "best block " + height + " (" + lastDigits(hash) + ")";
         String label = (groups.size() > FEW ? "" : "height ") + height;
         Appearance tip = spread.tampered().contains(node.host())
                 ? Appearance.of(label).wrong(block + " on a tampered chain")
@@ -104,7 +108,7 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
     }
 
     /** Shows what a client has, and whether it forges blocks. Of a full node in another program, it knows the height. */
-    public static ImmutableMap<Address, Appearance> ofClient(TraceEvent event) {
+    static ImmutableMap<Address, Appearance> ofClient(TraceEvent event) {
         String node = event.node().host();
         Optional<Appearance> own = Optional.empty();
         if (event.subject() instanceof ClientObservation.Connected peer

@@ -160,6 +160,15 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                 .news("the lookup of " + key + " goes "
                         + route.stream().map(ChordAppearances::name).collect(Collectors.joining(" → "))
                         + (lookup.owner().isPresent() ? "" : " and fails"));
+        List<Appearance> hops = new ArrayList<>();
+        for (int hop = 1; hop <= lookup.path().size(); hop++) {
+            Peer asked = route.get(hop);
+            hops.add(mark.group("the latest lookup")
+                    .path(mark.path().subList(0, hop + 1))
+                    .news("hop " + hop + " towards " + key + ": from " + name(route.get(hop - 1)) + " to " + name(asked)
+                            + " (" + asked + ")"));
+        }
+        mark = mark.stages(hops);
         changed.put(
                 KEY,
                 lookup.owner().isPresent()

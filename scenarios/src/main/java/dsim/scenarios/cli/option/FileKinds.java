@@ -17,7 +17,7 @@ final class FileKinds {
 
     /** The formats in which dsim leaves a mark. Scenarios are missing on purpose, because users go on to edit them. */
     private static final ImmutableList<Pattern> OUTPUTS = Stream.of(
-                    "<!DOCTYPE html>.{0,300}default-src 'none'; style-src 'unsafe-inline'; img-src data:",
+                    "<!DOCTYPE html>.{0,300}default-src 'none'; style-src 'unsafe-inline'",
                     "<svg [^>]*class='drawing'",
                     "sequenceDiagram\n +%% " + EXTENT,
                     "<\\?xml.{0,200}<!-- " + EXTENT,

@@ -1,0 +1,81 @@
+package dsim.algorithms.clocks;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithms.clocks.ClockObservation.ClockRead;
+import dsim.algorithms.clocks.ClockObservation.Corrected;
+import dsim.algorithms.clocks.TrueClocks.Reading;
+import dsim.check.ReportObserver;
+import dsim.document.Axis;
+import dsim.document.Chart;
+import dsim.document.Section;
+import dsim.document.Series;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A chart of how the clocks come together. It ends soon afterwards, because the remaining errors would be invisible at its scale. */
+final class ConvergenceChart implements ReportObserver {
+
+    private static final double NANOS = 1e9;
+
+    /** The clocks are together once their spread has fallen to this share of the largest spread. */
+    private static final double TOGETHER = 0.05;
+
+    private final Map<Address, List<Reading>> clocks = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+    private boolean isCorrected;
+    private double largestSpread;
+    private long endNanos = Long.MAX_VALUE;
+    private long nowNanos;
+
+    @Override
+    public void on(TraceEvent event) {
+        nowNanos = event.timeNanos();
+        isCorrected |= event.subject() instanceof Corrected;
+        if (event.subject() instanceof ClockRead read
+                && nowNanos <= endNanos
+                && (clocks.size() < ClockChart.CLOCKS_MAX || clocks.containsKey(event.node()))) {
+            Reading reading = TrueClocks.reading(event, read);
+            if (reading.isTrueTimeKnown()) {
+                ClockChart.add(reading, clocks.computeIfAbsent(event.node(), first -> new ArrayList<>()));
+                noticeConvergence();
+            }
+        }
+    }
+
+    private void noticeConvergence() {
+        List<Long> offsets = clocks.values().stream()
+                .map(readings -> readings.get(readings.size() - 1).offsetNanos())
+                .sorted()
+                .toList();
+        double spread = (double) offsets.get(offsets.size() - 1) - offsets.get(0);
+        largestSpread = Math.max(largestSpread, spread);
+        if (isCorrected && spread < TOGETHER * largestSpread) {
+            endNanos = Math.min(endNanos, 2 * nowNanos);
+        }
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        if (!isCorrected || clocks.isEmpty()) {
+            return ImmutableList.of();
+        }
+        Chart.Builder chart = Chart.titled(
+                "convergence",
+                "The clocks before and after their correction",
+                Axis.linear("time [s]"),
+                Axis.linear("ahead of the correct time [s]"));
+        clocks.forEach((node, readings) -> {
+            List<Reading> toEnd = new ArrayList<>(readings);
+            Reading last = readings.get(readings.size() - 1);
+            toEnd.add(new Reading(Math.min(endNanos, nowNanos), last.offsetNanos(), last.boundNanos()));
+            chart.with(Series.line(
+                    node.host(),
+                    ClockChart.values(toEnd, each -> each.timeNanos() / NANOS),
+                    ClockChart.values(toEnd, each -> each.offsetNanos() / NANOS)));
+        });
+        return ImmutableList.of(chart.build());
+    }
+}

@@ -1,0 +1,81 @@
+// The steps through which a reader clicks. Each has a time, a text, and an event or -1. A step of the narration also has its number; see Steps.
+
+/** The most steps that are made of events about which the narration says nothing. */
+const UNTOLD_MAX = 2000;
+
+/** The most messages that a step shows. */
+const IN_FOCUS_MAX = 8;
+
+const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
+
+/**
+ * The steps of a run are its narration. If the narration mentions no message, the lost messages are added. If the algorithm narrates
+ * nothing, its news take that place, or else its messages and reports. Chapters follow where the steps run out.
+ */
+function findSteps(run) {
+  const {scene} = run;
+  const told = scene.steps.map(([at, event, text], number) => ({at, event, number, text: text || run.sentences.get(event)}));
+  const changes = new Set(run.changes), own = told.filter(({event}) => event >= 0 && !changes.has(event));
+  const isUntold = !own.length && !scene.hasNews
+      ? event => run.kind[event] === run.SEND || run.kind[event] === run.DROP || isTold(run, event)
+      : event => run.kind[event] === run.DROP;
+  const untold = [];
+  let end = scene.hasMoreSteps ? told.at(-1).at : Infinity;
+  if (own.every(({event}) => run.isLocal(event))) {
+    for (let event = 0; event < run.kind.length && run.time[event] < end; event++) {
+      if (isUntold(event) && (run.isLocal(event) || !isRoutine(run, run.origin(event)))) {
+        untold.push({at: run.time[event], event, text: describeStep(run, event)});
+        if (untold.length === UNTOLD_MAX) end = run.time[event];
+      }
+    }
+  }
+  const times = new Set(told.map(step => step.at));
+  const chapters = scene.captions.filter(({at}) => !times.has(at) && (at > end || !own.length && scene.hasNews));
+  return [...told, ...untold, ...chapters.map(chapter => ({...chapter, event: -1}))].sort((a, b) => a.at - b.at);
+}
+
+function describeStep(run, event) {
+  const origin = run.origin(event), from = run.nodes[run.node[origin]];
+  if (run.isLocal(event)) return `${from}: ${inPlainWords(run, event)}`;
+  const type = run.names[run.name[origin]], to = run.nodes[run.link[origin]];
+  return origin === event ? `${from} sends ${type} to ${to}` : `${type} from ${from} to ${to} is lost: ${run.names[run.name[event]]}`;
+}
+
+/**
+ * The messages of a step, as flights: the message that the step is about, or else the message that its node is handling, and the node's
+ * answers that have no steps of their own. A step that draws a path, such as a cycle, needs the room for that path.
+ */
+function flightsOf(run, {event, number}, steps) {
+  const {all, changes} = run.scene.looks;
+  if (event < 0 || run.isLocal(event) && changes.some(each => all[each.looks[each.steps.lastIndexOf(number)]]?.path)) return [];
+  const isOutput = i => run.node[i] === run.node[event] && run.time[i] === run.time[event]
+      && ['send', 'drop', 'observation', 'storage'].includes(run.kinds[run.kind[i]]);
+  let events = [event];
+  if (run.isLocal(event)) {
+    let cause = event;
+    while (isOutput(cause)) cause--;
+    events = run.kind[cause] === run.DELIVER && run.node[cause] === run.node[event] && run.time[cause] === run.time[event] ? [cause] : [];
+    const withSteps = new Set(steps.map(step => step.event));
+    for (let i = cause + 1; isOutput(i) && events.length < IN_FOCUS_MAX; i++) {
+      if (run.kind[i] === run.SEND && !withSteps.has(i) && !isRoutine(run, i)) events.push(i);
+    }
+  }
+  return events.map(each => {
+    const sent = run.origin(each), isOver = run.kind[each] === run.DROP;
+    return {sent, from: run.node[sent], to: run.link[sent], type: run.name[sent], isOver, reach: isOver ? 0.5 : 1, share: 0.5,
+      content: [run.names[run.name[sent]], ...contentOf(run, sent)]};
+  }).filter(({from, to}) => Math.max(from, to) < run.scene.places.length);
+}
+
+/** A few short lines with the fields of a message, or with the text that a program has sent. */
+function contentOf(run, sent) {
+  const LINES = 4, LETTERS = 36, text = content(run, sent);
+  const fields = isRecord(run, sent)
+      ? splitOutside(text.replace(/^\w+\[|\]$/g, ''), /, (?=\w+=)/).filter(field => field && !/=(\[\]|\{\}|none)?$/.test(field))
+          .map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, ''))
+      : [text];
+  const wrapped = fields.flatMap(field => field.match(new RegExp(`\\S.{0,${LETTERS - 1}}(?= |$)|\\S{1,${LETTERS}}`, 'gu')) ?? []);
+  const lines = wrapped.length <= LINES || fields.length <= 2 ? wrapped : fields;
+  return lines.slice(0, LINES).map((line, i) =>
+    line.length > LETTERS || i === LINES - 1 && lines.length > LINES ? line.slice(0, LETTERS - 1) + '…' : line);
+}
