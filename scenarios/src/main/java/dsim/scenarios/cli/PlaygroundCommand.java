@@ -1,6 +1,10 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multimaps;
 import dsim.algorithm.Algorithm;
 import dsim.document.Document;
 import dsim.reports.print.HtmlPrinter;
@@ -15,8 +19,10 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.playground.LivePage;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,7 +37,21 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class PlaygroundCommand implements Callable<Integer> {
 
-    private static final String FIRST = "bully-leader-crash";
+    /** The scenarios of the manual's page "The labs", in its order. */
+    private static final ImmutableList<String> LABS = ImmutableList.of(
+            "uppercase-datagram-lost",
+            "gcd-greetings",
+            "gcd-birthday-election",
+            "arbitrage-bellman-ford",
+            "chord-lab",
+            "bitcoin-lab",
+            "gossip-lab",
+            "cristian-lab",
+            "berkeley-lab",
+            "ring-process-five-starts",
+            "torrent-server-against-peers");
+
+    private static final String FIRST = "ring-process-five-starts";
 
     private final Console console;
 
@@ -73,7 +93,25 @@ final class PlaygroundCommand implements Callable<Integer> {
                 .report()
                 .next(console.call().with("run", first.getKey()))
                 .document();
-        file.write(HtmlPrinter.print(report, page.program(texts.buildKeepingLast())));
+        file.write(HtmlPrinter.print(report, page.program(texts.buildKeepingLast(), menu(scenarios.keySet()))));
         return ExitCode.OK;
+    }
+
+    /** The labs come first. The name of every other scenario begins with its algorithm. */
+    private static ImmutableListMultimap<String, String> menu(Set<String> names) {
+        ImmutableListMultimap.Builder<String, String> menu = ImmutableListMultimap.builder();
+        LABS.stream().filter(names::contains).forEach(lab -> menu.put("The labs", lab));
+        Multimaps.index(
+                        names.stream().filter(name -> !LABS.contains(name)).toList(),
+                        name -> name.replaceFirst("-.*", ""))
+                .asMap()
+                .values()
+                .forEach(family -> menu.putAll(heading(family), family));
+        return menu.build();
+    }
+
+    /** The words that begin all these names, such as {@code chang-roberts}. */
+    private static String heading(Collection<String> names) {
+        return names.stream().reduce(Strings::commonPrefix).orElseThrow().replaceFirst("-[^-]*$", "");
     }
 }

@@ -42,6 +42,15 @@ public record Changes(ImmutableMap<String, String> values) {
         return !values.isEmpty() && !values.containsKey(key);
     }
 
+    /** The changed scenario without the question and the expectation that no longer apply. */
+    public ScenarioDraft withoutOutdatedProse(ScenarioDraft changed) {
+        ScenarioDraft draft = changed;
+        for (String key : PROSE) {
+            draft = outdates(key) ? draft.with(key, "") : draft;
+        }
+        return draft;
+    }
+
     /** The fact that heads a report in place of the question; empty if nothing was changed, or if there is a new question. */
     public Optional<Fact> heading() {
         return outdates("question") ? Optional.of(new Fact("", "changed", toString())) : Optional.empty();

@@ -1,5 +1,6 @@
 package dsim.scenarios.playground;
 
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
@@ -134,6 +135,15 @@ public final class LivePage {
      * @param scenarios the texts of the scenarios by name; the report belongs to the first scenario
      */
     public PageProgram program(ImmutableMap<String, String> scenarios) {
+        return program(scenarios, ImmutableListMultimap.of());
+    }
+
+    /**
+     * The program of a page with shipped scenarios, which {@code dsim run} knows by their names.
+     *
+     * @param menu the names of the scenarios below their headings
+     */
+    public PageProgram program(ImmutableMap<String, String> scenarios, ImmutableListMultimap<String, String> menu) {
         StringBuilder element = new StringBuilder("<div class=\"live\" data-first=\"")
                 .append(HtmlEscapers.htmlEscaper()
                         .escape(scenarios.keySet().iterator().next()))
@@ -142,6 +152,7 @@ public final class LivePage {
         String worker = new String(simulator.read("runtime.js"), StandardCharsets.UTF_8) + "\n" + own("worker.js");
         data(element, "worker", base64(compressed(worker)));
         data(element, "scenarios", base64(compressed(JsonPrinter.line(scenarios))));
+        data(element, "menu", base64(compressed(JsonPrinter.line(menu.asMap()))));
         for (String file : files()) {
             data(element, "file=\"" + file + "\"", base64(content(file)));
         }

@@ -6,16 +6,21 @@
   const command = reproduction(document)?.textContent; // of the scenario as the page brings it
   const button = (parent, textContent, title, onclick) => make('button', parent, {type: 'button', textContent, title, onclick});
 
-  let scenarios, worker, abort, name, outcome = '', at = -1, moment = -1, states = {}, described = '', queue = Promise.resolve();
-  const steps = []; // each a scenario that was run: its name, text and seed
+  let scenarios, menu, worker, abort, name, outcome = '', at = -1, moment = -1, states = {}, described = '', queue = Promise.resolve();
+  const steps = []; // each a scenario that was run: its name and base text, the reader's settings, and the resulting text and seed
 
   // ---- what the reader sees
 
   const tools = make('div', live, {className: 'row'});
-  const choice = make('select', tools, {title: 'Scenario', onchange: () => next(() => execute(choice.value, scenarios[choice.value], at + 1))});
+  const choice = make('select', tools, {title: 'Scenario', onchange: () => next(() => execute({name: choice.value, base: scenarios[choice.value]}))});
   const seedLabel = make('label', tools, {textContent: 'Seed '});
-  const seed = make('input', seedLabel, {name: 'seed', onchange: () => edit('seed', seed.value.trim())});
-  button(tools, 'Next seed', 'runs the scenario with the next seed', () => next(() => change('seed', seedAfter(steps[at].seed))));
+  const seed = make('input', seedLabel, {name: 'seed', onchange: () => set({seed: seed.value.trim()})});
+  button(tools, 'Next seed', 'runs the scenario with the next seed', () => next(() => change({seed: seedAfter(steps[at].seed)})));
+  const loss = make('input', make('label', tools, {textContent: 'Loss '}),
+      {name: 'loss', onchange: () => set({'network.loss': (loss.value.trim() || '0').replace(/^([\d.]+) *%?$/, '$1%')})});
+  const sizes = make('label', tools, {textContent: 'Nodes '});
+  const count = make('input', sizes, {name: 'count', type: 'number', min: 1, onchange: () => set({[`nodes.${group.value}.count`]: count.value})});
+  const group = make('select', sizes, {name: 'group', title: 'Group of nodes', onchange: () => count.value = group.selectedOptions[0].dataset.size});
   const undo = button(tools, 'Undo', 'the run before this change', () => go(at - 1));
   const redo = button(tools, 'Redo', 'the run after this change', () => go(at + 1));
   button(tools, 'Save scenario', 'a file that dsim run accepts', save);
@@ -26,6 +31,8 @@
   });
   const says = make('div', live, {className: 'says'});
   says.setAttribute('aria-live', 'polite');
+  const whatIf = make('div', live, {className: 'what-if', hidden: true});
+  const comparison = make('div', whatIf), changedCommand = make('code', whatIf);
   const editor = make('div', area, {className: 'live'});
   area.querySelector('.player').after(editor);
   const faults = make('div', editor, {className: 'row'});
@@ -104,23 +111,30 @@
   // ---- runs
 
   /** Runs a text. If it is valid, it becomes the next step. */
-  const run = yaml => next(() => execute(name, yaml, at + 1));
+  const run = yaml => next(() => execute({name, base: yaml}));
 
-  async function execute(scenario, yaml, step) {
-    const result = await call('run', scenario, yaml);
+  /** Runs the text of a scenario with settings, which mean the same as --set. */
+  async function execute({name: scenario, base, settings = {}}, step) {
+    const isShipped = base === scenarios[scenario] && Object.keys(menu).length > 0;
+    const lines = Object.entries(settings).map(setting => setting.join('=')).join('\n');
+    const result = await call('run', scenario, base, lines, isShipped ? scenario : '');
     if (result.error) {
       folded.open = true;
       say(result.error, true);
+      if (steps[at]) fillControls(steps[at]);
       return false;
     }
-    const isOther = scenario !== name;
+    const isOther = scenario !== name || String(result.groups) !== String(steps[at]?.groups);
+    if (scenario !== name) group.replaceChildren();
     name = scenario;
-    if (steps[step]?.text !== yaml) steps.length = step;
-    steps[step] = {name, text: yaml, seed: result.seed};
-    at = step;
-    text.value = yaml;
-    seed.value = result.seed;
+    at = step ?? (steps.length = at + 1);
+    steps[at] = {name, base, settings, text: result.text, seed: result.seed, loss: result.loss, groups: result.groups};
+    text.value = result.text;
+    fillControls(steps[at]);
     const {top} = area.getBoundingClientRect(), isChange = outcome !== '';
+    whatIf.hidden = !result.comparison;
+    fillTables(comparison, result.comparison && [result.comparison]);
+    changedCommand.textContent = result.command + (isShipped ? '' : '  # after Save scenario');
     listFaults(result);
     show(result, isOther);
     if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, area.getBoundingClientRect().top - top); // the report above the diagram has another height
@@ -128,19 +142,29 @@
     return true;
   }
 
-  const go = step => next(() => steps[step] && execute(steps[step].name, steps[step].text, step));
+  /** Until the reader chooses a group, the number of nodes belongs to the largest group. */
+  function fillControls(step) {
+    const [chosen, size] = step.groups.find(([each]) => each === group.value) ?? step.groups.reduce((a, b) => a[1] > b[1] ? a : b);
+    group.replaceChildren();
+    step.groups.forEach(([value, members]) => make('option', group, {value, textContent: `× ${value}`}).dataset.size = members);
+    group.hidden = step.groups.length === 1;
+    [seed.value, loss.value, group.value, count.value] = [step.seed, step.loss, chosen, size];
+  }
+
+  const go = step => next(() => steps[step] && execute(steps[step], step));
 
   /** Such as 43 after 42, and su:1234568 after su:1234567. */
   const seedAfter = text => text.replace(/^0x.*|\d*$/i, number => BigInt.asUintN(64, BigInt(number) + 1n));
 
-  const edit = (path, value) => next(() => change(path, value));
+  const change = settings => execute({...steps[at], settings: {...steps[at].settings, ...settings}});
+  const set = settings => next(() => change(settings));
 
-  /** Changes a value of the scenario, and runs it. */
-  async function change(path, value) {
-    const edited = await call('edit', name, steps[at].text, path, value);
+  /** Changes the faults of the scenario, and runs it. */
+  const edit = (how, value) => next(async () => {
+    const edited = await call('edit', name, steps[at].text, how, value);
     if (edited.error) say(edited.error, true);
-    return !edited.error && execute(name, edited.text, at + 1);
-  }
+    return !edited.error && change(edited.settings);
+  });
 
   function listFaults(result) {
     faults.replaceChildren(result.faults.length || result.isRandom ? 'Faults' : '');
@@ -184,10 +208,10 @@
     say(verdict.toUpperCase() + '. ');
     if (!differences) return;
     const {changed, added, gone, first} = differences;
-    const count = changed + added + gone;
-    says.append(count === 0 ? 'No message differs from the run before.'
-        : `${count} message${count === 1 ? ' differs' : 's differ'} from the run before: ${changed} changed, ${added} new, ${gone} gone. `);
-    if (count) button(says, `First difference at ${(first / 1e9).toFixed(3)} s`, 'in the diagram', () => diagram.centre(first));
+    const all = changed + added + gone;
+    says.append(all === 0 ? 'No message differs from the run before.'
+        : `${all} message${all === 1 ? ' differs' : 's differ'} from the run before: ${changed} changed, ${added} new, ${gone} gone. `);
+    if (all) button(says, `First difference at ${(first / 1e9).toFixed(3)} s`, 'in the diagram', () => diagram.centre(first));
   }
 
   // ---- the player
@@ -278,20 +302,21 @@
   async function remember() {
     const state = new URLSearchParams(location.hash.slice(1));
     if (at === 0 && steps[0].text === scenarios[steps[0].name] && !state.has('scenario')) return;
-    const packed = new Blob([name + '\n' + steps[at].text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+    const packed = new Blob([`${name}\t${JSON.stringify(steps[at].settings)}\n${steps[at].base}`]).stream().pipeThrough(new CompressionStream('deflate-raw'));
     const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
     state.set('scenario', btoa(String.fromCharCode(...bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, ''));
     history.replaceState(null, '', '#' + state);
   }
 
-  /** The name and text of the scenario in the address, if there is one. */
+  /** The name, the settings and the text of the scenario in the address, if there is one. */
   async function recall() {
     const packed = new URLSearchParams(location.hash.slice(1)).get('scenario');
     if (!packed) return null;
     const bytes = Uint8Array.from(atob(packed.replace(/-/g, '+').replace(/_/g, '/')), c => c.charCodeAt(0));
     const unpacked = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'))).text();
     const end = unpacked.indexOf('\n');
-    return [unpacked.slice(0, end), unpacked.slice(end + 1)];
+    const [scenario, settings = '{}'] = unpacked.slice(0, end).split('\t');
+    return {name: scenario, base: unpacked.slice(end + 1), settings: JSON.parse(settings)};
   }
 
   async function copyLink() {
@@ -307,17 +332,21 @@
     enableControls(false);
     say('Loading the simulator…');
     await boot();
-    scenarios = JSON.parse(new TextDecoder().decode(await unpack(data('scenarios').textContent)));
-    Object.keys(scenarios).forEach(each => make('option', choice, {textContent: each, value: each}));
-    choice.hidden = choice.length === 1;
-    let first = [live.dataset.first, scenarios[live.dataset.first]];
+    const read = async part => JSON.parse(new TextDecoder().decode(await unpack(data(part).textContent)));
+    [scenarios, menu] = [await read('scenarios'), await read('menu')];
+    for (const [label, names] of Object.entries(menu)) {
+      const family = make('optgroup', choice, {label});
+      names.forEach(each => make('option', family, {textContent: each, value: each}));
+    }
+    choice.hidden = choice.length <= 1;
+    let first = {name: live.dataset.first, base: scenarios[live.dataset.first]};
     try {
       first = await recall() || first;
     } catch {
       say('The scenario in the address of this page is damaged.', true);
     }
-    name = first[0];
-    if (!await run(first[1])) {
+    name = first.name;
+    if (!await next(() => execute(first))) {
       name = live.dataset.first;
       await run(scenarios[name]);
     }

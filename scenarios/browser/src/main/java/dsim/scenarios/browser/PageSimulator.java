@@ -1,5 +1,6 @@
 package dsim.scenarios.browser;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
@@ -12,9 +13,12 @@ import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.SpaceTimePage;
 import dsim.scenarios.browser.jdk.ActorStates;
 import dsim.scenarios.browser.jdk.ClassMethods;
+import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.model.Scenario;
@@ -22,12 +26,15 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -69,62 +76,100 @@ public final class PageSimulator {
      *
      * @param name the name of the scenario
      * @param yaml its text
+     * @param settings the reader's changes, as a line {@code path=value} for each {@code --set}
+     * @param source what {@code dsim run} calls the scenario with this text; empty if the reader has to save it first
      * @return the report, and behind a line end the data of the diagram, one byte in each character
      */
-    public static String run(String name, String yaml) {
-        return with(name, yaml, parsed -> run(name, parsed));
+    public static String run(String name, String yaml, String settings, String source) {
+        ImmutableMap<String, String> values = ImmutableMap.copyOf(Splitter.on('\n')
+                .omitEmptyStrings()
+                .withKeyValueSeparator(Splitter.on('=').limit(2))
+                .split(settings));
+        return with(name, yaml, values, parsed -> run(name, yaml, values, source, parsed));
     }
 
-    private static String run(String name, ParseResult parsed) {
+    private static String run(
+            String name, String yaml, ImmutableMap<String, String> settings, String source, ParseResult parsed) {
         Scenario scenario = parsed.orThrow();
+        Changes changes = Changes.in(new Changes(settings).asOverrides());
+        Command command = source.isEmpty() ? command(name + ".yaml", ImmutableMap.of()) : command(source, settings);
         DrawnRun drawn = DrawnRun.of(scenario, progress(scenario));
-        Document report = drawn.report()
-                .next(new Command(ImmutableList.of("dsim", "run", name + ".yaml")))
-                .document();
+        Document report = Untested.of(parsed.setAside())
+                .addTo(drawn.report()
+                        .overrides(changes.asOverrides())
+                        .next(command)
+                        .document());
+        ScenarioDraft draft = changes.withoutOutdatedProse(parsed.draft().orElseThrow());
+        Optional<Object> comparison = Optional.of(changes)
+                .filter(any -> !any.values().isEmpty())
+                .map(any -> All.READER.read(name + ".yaml", yaml).orThrow().withSeed(scenario.seed()))
+                .map(unchanged -> SpaceTimePage.json(
+                        Comparison.of(ScenarioRun.evaluate(unchanged, progress(unchanged)), drawn.result())));
         String head = JsonPrinter.line(ImmutableMap.builder()
                 .put("outcome", drawn.result().outcome().toString())
                 .put("digest", drawn.result().digest())
                 .put("seed", scenario.seed().text())
+                .put("text", settings.isEmpty() ? yaml : draft.text())
+                .put("command", command.toString())
+                .put("comparison", comparison)
+                .put("loss", draft.get("network", "loss").map(FlowText::of).orElse("0%"))
+                .put("groups", Lists.transform(scenario.groups(), group -> List.of(group.name(), group.size())))
                 .put("warnings", parsed.warningReport())
-                .put(
-                        FAULTS,
-                        parsed.draft().orElseThrow().list(FAULTS).stream()
-                                .map(FlowText::of)
-                                .toList())
+                .put(FAULTS, draft.list(FAULTS).stream().map(FlowText::of).toList())
                 .put("isRandom", scenario.chaos().isPresent())
                 .put("report", HtmlPrinter.body(report))
                 .buildOrThrow());
         return head + "\n" + new String(SpaceTimePage.data(drawn.diagram()), StandardCharsets.ISO_8859_1);
     }
 
-    /**
-     * Changes the text of a scenario.
-     *
-     * @param path a path such as {@code network.loss}; {@code faults+} adds a fault, {@code faults-} removes the one with a number, and
-     *     restarts that need it
-     * @param value the new value; empty: the path is removed
-     * @return the new text
-     */
-    public static String edit(String name, String yaml, String path, String value) {
-        return with(name, yaml, parsed -> edit(parsed, path, value));
+    private static Command command(String source, ImmutableMap<String, String> settings) {
+        ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
+        settings.forEach((path, value) ->
+                words.addAll(path.equals("seed") ? List.of("--seed", value) : List.of("--set", path + "=" + value)));
+        return new Command(words.build());
     }
 
-    private static String edit(ParseResult parsed, String path, String value) {
+    /**
+     * Changes the faults of a scenario.
+     *
+     * @param how {@code faults+} adds a fault; {@code faults-} removes the fault with a number, and restarts that need it; {@code chaos} lists the random faults
+     * @return the new values of the keys that have changed; an empty value removes its key
+     */
+    public static String edit(String name, String yaml, String how, String value) {
+        return with(name, yaml, ImmutableMap.of(), parsed -> edit(parsed, how, value));
+    }
+
+    private static String edit(ParseResult parsed, String how, String value) {
         ScenarioDraft draft = parsed.draft().orElseThrow();
         List<Tree> faults = new ArrayList<>(draft.list(FAULTS));
         ScenarioDraft edited;
-        if (path.equals(FAULTS + "+")) {
-            faults.add(ScenarioDraft.value(value));
+        if (how.equals(FAULTS + "+")) {
+            faults.add(besideThePlan(ScenarioDraft.value(value), faults));
             edited = draft.withList(FAULTS, faults);
-        } else if (path.equals(FAULTS + "-")) {
+        } else if (how.equals(FAULTS + "-")) {
             faults.remove(Integer.parseInt(value));
             edited = draft.withList(FAULTS, withoutIdleRestarts(draft, faults));
-        } else if (path.equals("chaos")) {
-            edited = draft.withDrawnFaults(parsed.orThrow());
         } else {
-            edited = draft.with(path, value);
+            edited = draft.withDrawnFaults(parsed.orThrow());
         }
-        return JsonPrinter.line(ImmutableMap.of("text", edited.text()));
+        ImmutableMap.Builder<String, String> settings = ImmutableMap.builder();
+        for (String key : List.of(FAULTS, "chaos", "expect")) {
+            Optional<String> now = edited.get(key).map(FlowText::of);
+            if (!now.equals(draft.get(key).map(FlowText::of))) {
+                settings.put(key, now.orElse(key.equals(FAULTS) ? "[]" : ""));
+            }
+        }
+        return JsonPrinter.line(ImmutableMap.of("settings", settings.buildOrThrow()));
+    }
+
+    /** The plan's {@code last-crashed} must go on meaning the plan's own crash, and it ignores a crash that is marked as random. */
+    private static Tree besideThePlan(Tree fault, List<Tree> plan) {
+        if (fault instanceof Tree.Mapping added
+                && added.value("crash").or(() -> added.value("power-loss")).isPresent()
+                && plan.stream().map(FlowText::of).anyMatch(planned -> planned.contains("last-crashed"))) {
+            added.put("random", added.place(), ScenarioDraft.value("true"));
+        }
+        return fault;
     }
 
     /** The faults of a draft without the restarts that no crash precedes, which are errors. */
@@ -148,7 +193,7 @@ public final class PageSimulator {
      * @param event the position of an event in the diagram; the state is that after its node has handled it
      */
     public static String state(String name, String yaml, int event) {
-        return with(name, yaml, parsed -> state(parsed, event));
+        return with(name, yaml, ImmutableMap.of(), parsed -> state(parsed, event));
     }
 
     private static String state(ParseResult parsed, int event) {
@@ -175,9 +220,16 @@ public final class PageSimulator {
     }
 
     /** Does something with a scenario, or returns what is wrong with it. */
-    private static String with(String name, String yaml, Function<ParseResult, String> use) {
+    private static String with(
+            String name, String yaml, ImmutableMap<String, String> settings, Function<ParseResult, String> use) {
         try {
-            ParseResult parsed = All.READER.read(name + ".yaml", yaml);
+            Overrides overrides = Overrides.none();
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                overrides = overrides.withSet(setting.getKey() + "=" + setting.getValue());
+            }
+            String file = name + ".yaml";
+            ParseResult parsed =
+                    All.READER.read(file, ResourceLoader.only(file, yaml.getBytes(StandardCharsets.UTF_8)), overrides);
             return parsed.scenario().isPresent() ? use.apply(parsed) : error(parsed.problemReport());
         } catch (IllegalArgumentException e) {
             return error(String.valueOf(e.getMessage()));

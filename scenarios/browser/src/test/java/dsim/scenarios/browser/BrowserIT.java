@@ -70,7 +70,7 @@ class BrowserIT {
             exports.addFile(file, content);
           }
           for (const [name, text] of Object.entries(scenarios)) {
-            const run = JSON.parse(exports.run(name, text).split('\\n', 1)[0]);
+            const run = JSON.parse(exports.run(name, text, '', '').split('\\n', 1)[0]);
             await post(`${name} ${run.digest} ${run.outcome} ${run.error || ''}`.trim());
           }
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PageSimulatorTest {
 
-    private static final Pattern FAULT = Pattern.compile("- (\\{.*?})");
+    private static final Pattern FAULT = Pattern.compile("(\\{at.*?})");
 
     private static final String SCENARIO = """
             stop: {at: 30s}

@@ -29,6 +29,38 @@ class PlaygroundIT extends WithVisitor {
     }
 
     @Test
+    void theMenuBeginsWithTheElevenLabs() {
+        assertEquals(11, visitor.all("optgroup:first-child option").size());
+        assertEquals("chang-roberts", visitor.read("$('option[value=chang-roberts-all-start]').parentNode.label"));
+    }
+
+    @Test
+    void aChangedRunHasTheDigestOfTheCommandThatThePageShows() throws IOException, InterruptedException {
+        visitor.changes(DIGEST, () -> visitor.type("[name=loss]", "20" + Keys.ENTER));
+        visitor.changes(DIGEST, () -> visitor.type("[name=count]", "9" + Keys.ENTER));
+        visitor.changes(DIGEST, () -> visitor.click("Next seed"));
+        String shown = "[" + DIGEST + ", text('.answer b'), text('.verdict')]";
+        String inBrowser = visitor.read(shown);
+        String command = visitor.read("text('.what-if code')");
+
+        assertEquals("dsim run bully-leader-crash --set network.loss=20% --set nodes.p.count=9 --seed 43", command);
+        assertEquals(3, visitor.all(".what-if tr").size());
+        visitor.open(command.substring("dsim ".length()));
+        assertEquals(inBrowser, visitor.read(shown));
+    }
+
+    @Test
+    void aClickLeavesThePlannedRestartToItsNode() {
+        visitor.click("p6 leads");
+
+        visitor.changes(DIGEST, () -> visitor.pointAt("nodes[5]").click().perform());
+
+        visitor.click("restarts");
+        assertEquals(
+                "25000000000,down,", visitor.read("[drawn().nanos, drawn().nodes[5].outage, drawn().nodes[6].outage]"));
+    }
+
+    @Test
     void saysThatOnlyAShiftClickShowsANode() {
         visitor.sees("text('.side option').startsWith('Shift-click')");
     }
@@ -109,7 +141,7 @@ class PlaygroundIT extends WithVisitor {
         visitor.sees("text('.side').includes('Its variables') && !$('textarea').value.includes('crash: p2')");
         visitor.click("Crash it now");
         seesInScenario("crash: p2");
-        visitor.click("Next ›");
+        visitor.click("»");
         visitor.click("Restart it now");
         seesInScenario("restart: p2");
 

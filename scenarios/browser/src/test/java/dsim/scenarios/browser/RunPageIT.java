@@ -41,9 +41,9 @@ class RunPageIT extends WithVisitor {
         visitor.sees("!drawn().isPlaying");
         visitor.click("p7 crashes");
         visitor.sees("drawn().nanos === 5e9");
-        visitor.click("Next ›");
+        visitor.click("»");
         visitor.sees("drawn().nanos > 5e9");
-        visitor.click("Back");
+        visitor.click("«");
         visitor.sees("drawn().nanos === 5e9");
         visitor.changes("drawn().nanos", () -> visitor.find(".track input").click());
         visitor.pointAt("nodes[1]").click().perform();
@@ -57,7 +57,7 @@ class RunPageIT extends WithVisitor {
         visitor.open(RUN);
 
         for (CharSequence key : List.of("w", "s", "d", "a", Keys.RIGHT, Keys.LEFT, "o", "0")) {
-            visitor.changes("visible().from", () -> visitor.press(key));
+            visitor.changes("visible().from", () -> visitor.find(PLOT).sendKeys(key));
         }
         visitor.press("o/type:Coordinator from:p7", Keys.ENTER);
         visitor.sees(

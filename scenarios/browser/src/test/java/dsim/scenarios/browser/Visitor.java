@@ -92,6 +92,11 @@ final class Visitor implements AutoCloseable {
         visit(page.toUri().toString());
     }
 
+    /** What the command that has run last has printed. */
+    String printed() throws IOException {
+        return Files.readString(directory.resolve("output.txt"));
+    }
+
     void visit(String address) {
         browser.get("about:blank");
         browser.get(address);

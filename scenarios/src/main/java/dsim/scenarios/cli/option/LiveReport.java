@@ -2,7 +2,6 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import dsim.algorithm.Algorithm;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
@@ -41,10 +40,8 @@ public final class LiveReport {
         if (!isLive) {
             return PageProgram.NONE;
         }
-        ScenarioDraft draft = scenario.draft().orElseThrow().with("scenario", "");
-        for (String key : Iterables.filter(Changes.PROSE, changes::outdates)) {
-            draft = draft.with(key, "");
-        }
+        ScenarioDraft draft =
+                changes.withoutOutdatedProse(scenario.draft().orElseThrow().with("scenario", ""));
         return page(console, scenario)
                 .program(ImmutableMap.of(scenario.orThrow().name(), draft.text()));
     }

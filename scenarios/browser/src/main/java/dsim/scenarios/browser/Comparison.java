@@ -1,0 +1,50 @@
+package dsim.scenarios.browser;
+
+import dsim.algorithm.MetricDefinition;
+import dsim.document.Numbers;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.scenarios.run.RunResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The verdict and the main numbers of a changed run, beside the verdict and the numbers of the unchanged run. */
+final class Comparison {
+
+    private static final int OWN_METRICS_MAX = 3;
+
+    private record Row(String name, RunResult run) {}
+
+    private Comparison() {}
+
+    /** The main numbers are the first metrics that the scenario measures, and the number of messages. */
+    static Table of(RunResult unchanged, RunResult changed) {
+        Table.Columns<Row> table = Table.of(
+                        "", "", List.of(new Row("unchanged", unchanged), new Row("changed", changed)))
+                .words("", "run", Row::name)
+                .words("", "verdict", row -> row.run().outcome().toString());
+        Stream<String> own = unchanged.scenario().measures().stream()
+                .map(MetricDefinition::name)
+                .filter(name ->
+                        metric(unchanged, name).or(() -> metric(changed, name)).isPresent())
+                .limit(OWN_METRICS_MAX);
+        Stream.concat(own, Stream.of("messages.sent"))
+                .distinct()
+                .forEach(name ->
+                        table.numbers("", name, row -> metric(row.run(), name).orElse(Value.NONE)));
+        return table.build();
+    }
+
+    private static String text(double number) {
+        return Math.abs(number) >= 100 ? Numbers.grouped(number, 0) : Numbers.significant(number, 3);
+    }
+
+    private static Optional<Value> metric(RunResult run, String name) {
+        return Optional.ofNullable(run.metrics().get(name))
+                .filter(measured -> measured.value().isPresent())
+                .map(measured -> Value.of((text(measured.value().getAsDouble()) + " "
+                                + measured.unit().symbol())
+                        .strip()));
+    }
+}
