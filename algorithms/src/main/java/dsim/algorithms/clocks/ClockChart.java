@@ -26,9 +26,6 @@ final class ClockChart implements ReportObserver {
     /** The maximum number of lines that remain distinguishable. */
     static final int CLOCKS_MAX = 5;
 
-    /** More areas than these would cover each other. */
-    private static final int AREAS_MAX = 2;
-
     /** More readings of a clock than these are closer than a pixel. */
     private static final int READINGS_MAX = 1500;
 
@@ -82,13 +79,10 @@ final class ClockChart implements ReportObserver {
         long withBounds = clocks.values().stream()
                 .filter(readings -> readings.stream().anyMatch(Reading::hasBound))
                 .count();
-        // JSON always has the bounds.
+        // The areas of several clocks would cover each other, so only JSON always contains the bounds.
         return ImmutableList.of(
                 chart("clocks", "", true),
-                chart(
-                        "",
-                        corrected.isEmpty() ? "Clocks" : "The remaining error of the clocks",
-                        withBounds > 0 && withBounds <= AREAS_MAX));
+                chart("", corrected.isEmpty() ? "Clocks" : "The remaining error of the clocks", withBounds == 1));
     }
 
     private Chart chart(String key, String title, boolean hasAreas) {

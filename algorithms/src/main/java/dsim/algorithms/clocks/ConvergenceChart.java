@@ -71,7 +71,7 @@ final class ConvergenceChart implements ReportObserver {
             List<Reading> toEnd = new ArrayList<>(readings);
             Reading last = readings.get(readings.size() - 1);
             toEnd.add(new Reading(Math.min(endNanos, nowNanos), last.offsetNanos(), last.boundNanos()));
-            chart.with(Series.line(
+            chart.with(Series.steps(
                     node.host(),
                     ClockChart.values(toEnd, each -> each.timeNanos() / NANOS),
                     ClockChart.values(toEnd, each -> each.offsetNanos() / NANOS)));

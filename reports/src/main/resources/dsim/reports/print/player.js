@@ -198,11 +198,12 @@ function createPlayer(parent, colours, onTime) {
     /** Shows a run from an instant. Without one, a failed run stands still where it went wrong. */
     show(next, instant) {
       if (!next.scene.pace) return;
+      const isStepping = current >= 0;
       load(next);
       const failure = run.marks.find(mark => mark.isFailure);
       setInstant(instant ?? (failure ? run.scene.onset ?? failure.at : 0));
       player.recolour();
-      if (failure && instant === undefined) pause();
+      if (isStepping || failure && instant === undefined) pause();
       else if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
     },
     /** Stops at an instant. */
