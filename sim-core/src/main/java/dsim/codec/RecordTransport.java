@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The transport of a protocol whose messages are a sealed interface of records, or one record. The encoding follows from their
@@ -53,7 +54,7 @@ public final class RecordTransport<M> implements Transport<M> {
     private final Schema schema;
     private final int protocolId;
 
-    private RecordTransport(Class<M> messages, Kind kind, int limit) {
+    private RecordTransport(Class<M> messages, Kind kind, int limit, OptionalInt protocolId) {
         if (!messages.isRecord() && !(messages.isInterface() && messages.isSealed())) {
             throw new IllegalArgumentException(
                     "a message type must be a sealed interface of records, or a record, not " + messages.getName());
@@ -62,7 +63,7 @@ public final class RecordTransport<M> implements Transport<M> {
         this.kind = kind;
         this.limit = limit;
         this.schema = Schema.of(messages);
-        this.protocolId = (int) (Schema.fingerprintOf(schema.signature()) >>> Integer.SIZE);
+        this.protocolId = protocolId.orElse((int) (Schema.fingerprintOf(schema.signature()) >>> Integer.SIZE));
     }
 
     /**
@@ -72,7 +73,7 @@ public final class RecordTransport<M> implements Transport<M> {
      * @throws IllegalArgumentException if it is neither, or has no {@linkplain Schema#of schema}
      */
     public static <M> RecordTransport<M> datagram(Class<M> messages) {
-        return new RecordTransport<>(messages, Kind.DATAGRAM, DATAGRAM_LIMIT);
+        return new RecordTransport<>(messages, Kind.DATAGRAM, DATAGRAM_LIMIT, OptionalInt.empty());
     }
 
     /**
@@ -82,7 +83,7 @@ public final class RecordTransport<M> implements Transport<M> {
      * @throws IllegalArgumentException if it is neither, or has no {@linkplain Schema#of schema}
      */
     public static <M> RecordTransport<M> stream(Class<M> messages) {
-        return new RecordTransport<>(messages, Kind.STREAM, STREAM_LIMIT);
+        return new RecordTransport<>(messages, Kind.STREAM, STREAM_LIMIT, OptionalInt.empty());
     }
 
     /**
@@ -96,7 +97,15 @@ public final class RecordTransport<M> implements Transport<M> {
             throw new IllegalArgumentException(
                     "the limit of a frame must be " + LIMIT_MIN + " to " + max + " bytes, not " + bytes);
         }
-        return new RecordTransport<>(messages, kind, bytes);
+        return new RecordTransport<>(messages, kind, bytes, OptionalInt.of(protocolId));
+    }
+
+    /**
+     * This transport with the protocol id of an earlier version of the messages. If you have only added {@link Appended} types since that
+     * version, its programs and recordings are then still understood. The error about a frame with another id shows that id.
+     */
+    public RecordTransport<M> withProtocolId(int id) {
+        return new RecordTransport<>(messages, kind, limit, OptionalInt.of(id));
     }
 
     @Override

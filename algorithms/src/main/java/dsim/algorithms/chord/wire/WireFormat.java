@@ -38,8 +38,13 @@ public record WireFormat(
         @Param(value = "transport of the messages", byDefault = "datagram", shared = true)
         Transport.Kind transport) {
 
-    private static final Transport<ChordMessage> DATAGRAMS = RecordTransport.datagram(ChordMessage.class);
-    private static final Transport<ChordMessage> STREAMS = RecordTransport.stream(ChordMessage.class);
+    /** The id in stored recordings. Without this constant, each appended type of message would change the id. */
+    private static final int PROTOCOL_ID = 0x519e6c98;
+
+    private static final Transport<ChordMessage> DATAGRAMS =
+            RecordTransport.datagram(ChordMessage.class).withProtocolId(PROTOCOL_ID);
+    private static final Transport<ChordMessage> STREAMS =
+            RecordTransport.stream(ChordMessage.class).withProtocolId(PROTOCOL_ID);
 
     /** Whether the nodes are published ones of the course. */
     public boolean isOfCourse() {
