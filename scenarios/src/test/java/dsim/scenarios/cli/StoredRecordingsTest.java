@@ -73,4 +73,16 @@ class StoredRecordingsTest {
                 64,
                 JsonMapper.shared().readTree(json).at("/next/hash").asString().length());
     }
+
+    /** In these recordings, four keys with the same identifier have overwritten each other. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.8.0", "0.9.0"})
+    void nameTheCorrectionIfChordHadLostValues(String release) {
+        Shell.in(directory)
+                .run(
+                        "replay",
+                        RELEASES.resolve(release + "/files/chord-colliding-keys.rec")
+                                .toString())
+                .assertSays(ExitCode.DIVERGED, "chord, revision 4");
+    }
 }
