@@ -1,10 +1,9 @@
 package dsim.scenarios.cli;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Multimaps;
+import com.google.common.collect.Maps;
 import dsim.algorithm.Algorithm;
 import dsim.document.Document;
 import dsim.reports.print.HtmlPrinter;
@@ -17,12 +16,12 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.playground.LivePage;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -93,25 +92,25 @@ final class PlaygroundCommand implements Callable<Integer> {
                 .report()
                 .next(console.call().with("run", first.getKey()))
                 .document();
-        file.write(HtmlPrinter.print(report, page.program(texts.buildKeepingLast(), menu(scenarios.keySet()))));
+        file.write(HtmlPrinter.print(report, page.program(texts.buildKeepingLast(), menu(scenarios))));
         return ExitCode.OK;
     }
 
-    /** The labs come first. The name of every other scenario begins with its algorithm. */
-    private static ImmutableListMultimap<String, String> menu(Set<String> names) {
+    /** The labs come first, and the other scenarios follow below their algorithms. */
+    private static ImmutableListMultimap<String, String> menu(Map<String, ParseResult> scenarios) {
         ImmutableListMultimap.Builder<String, String> menu = ImmutableListMultimap.builder();
-        LABS.stream().filter(names::contains).forEach(lab -> menu.put("The labs", lab));
-        Multimaps.index(
-                        names.stream().filter(name -> !LABS.contains(name)).toList(),
-                        name -> name.replaceFirst("-.*", ""))
-                .asMap()
-                .values()
-                .forEach(family -> menu.putAll(heading(family), family));
+        LABS.stream().filter(scenarios::containsKey).forEach(lab -> menu.put("The labs", lab));
+        Maps.filterKeys(scenarios, name -> !LABS.contains(name))
+                .forEach((name, scenario) -> menu.put(family(scenario.orThrow()), name));
         return menu.build();
     }
 
-    /** The words that begin all these names, such as {@code chang-roberts}. */
-    private static String heading(Collection<String> names) {
-        return names.stream().reduce(Strings::commonPrefix).orElseThrow().replaceFirst("-[^-]*$", "");
+    /** A scenario's name begins with its algorithm, or with a word for several related algorithms, such as {@code gossip}. */
+    private static String family(Scenario scenario) {
+        return scenario.algorithms().stream()
+                .map(Algorithm::name)
+                .filter(scenario.name()::startsWith)
+                .min(Comparator.naturalOrder())
+                .orElse(scenario.name().replaceFirst("-.*", ""));
     }
 }
