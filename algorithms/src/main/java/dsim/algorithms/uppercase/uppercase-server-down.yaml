@@ -21,4 +21,3 @@ expect:
   - {at: end, metric: requests.refused, min: 1, max: 1, as-written: true}
   - {at: end, metric: requests.unanswered, min: 1, max: 1, as-written: true}
   - {at: end, metric: requests.refused, min: 1}
-  - {at: end, metric: requests.unanswered, min: 1}

@@ -92,6 +92,18 @@ class ChordCollisionsTest {
                 .assertSays(ExitCode.OK, "f1a7a22233052c5f973f989c1bbba916");
     }
 
+    /** 0.9.0 has stored this run with its event log, when a removal named no key. */
+    @Test
+    void aStoredRemovalStillReplays() {
+        Shell.in(directory)
+                .run(
+                        "replay",
+                        Path.of("src/test/resources/chord-removal")
+                                .toAbsolutePath()
+                                .toString())
+                .assertSays(ExitCode.OK, "revision 5");
+    }
+
     /** With 5 bits, Riga and Lima both hash to 7. */
     @Test
     void theDialectOfTheCourseNamesKeysThatItMixesUp() {

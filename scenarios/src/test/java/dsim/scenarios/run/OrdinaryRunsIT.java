@@ -39,7 +39,8 @@ class OrdinaryRunsIT {
         2 | 1s    | {at: 5s, crash: p2}                       | 0 | has taken over
         2 | never | {at: 5s, crash: p2}                       | 1 | does not lead
         2 | 1s    | {at: 5s, crash: p1}                       | 5 | is alone. Add a node
-        4 | never | {at: 3s, crash: p1}, {at: 25s, crash: p4} | 5 | Run until at least 33 s
+        4 | never | {at: 3s, crash: p1}, {at: 25s, crash: p4} | 1 | does not lead
+        4 | 1min  | {at: 3s, crash: p1}, {at: 25s, crash: p4} | 5 | Run until at least 33 s
         4 | 1s    | {at: 3s, crash: p1}, {at: 23s, crash: p4} | 0 | 2 live nodes
         """)
     void judgesAFailover(int nodes, String probes, String faults, int exitCode, String reason) throws IOException {
