@@ -32,6 +32,9 @@ public record Origin(
     /** The first format in which a record or recording without a hash is invalid. */
     private static final int FORMAT_ALWAYS_HASHED = 3;
 
+    /** The first revision of Chord in which a removal names its key. */
+    private static final int CHORD_REMOVES_BY_KEY = 5;
+
     /** The origin of a new file about a run. */
     public static Origin of(Build build, Scenario scenario) {
         return new Origin(FORMAT, build, Correction.revisions(scenario), ProgramVersion.of(scenario));
@@ -105,6 +108,13 @@ public record Origin(
     public String definition(String stored) {
         String definition = DefinitionMigration.from(format, stored);
         return predatesTcpTimeout() ? DefinitionMigration.withEarlierTcpTimeout(definition) : definition;
+    }
+
+    /** Like {@link #definition}, for a live recording, whose replay has to send the same bytes. */
+    public String liveDefinition(String stored) {
+        return revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY
+                ? DefinitionMigration.withKeylessChordRemovals(definition(stored))
+                : definition(stored);
     }
 
     /** Whether the file is of a release in which scenarios could not say when connections give up. */

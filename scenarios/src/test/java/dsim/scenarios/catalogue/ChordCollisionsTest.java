@@ -104,6 +104,17 @@ class ChordCollisionsTest {
                 .assertSays(ExitCode.OK, "revision 5");
     }
 
+    @Test
+    void aRecordedLiveRemovalStillReplays() {
+        Shell.in(directory)
+                .run(
+                        "replay",
+                        Path.of("src/test/resources/chord-removal.rec")
+                                .toAbsolutePath()
+                                .toString())
+                .assertSays(ExitCode.OK, "identical: ");
+    }
+
     /** With 5 bits, Riga and Lima both hash to 7. */
     @Test
     void theDialectOfTheCourseNamesKeysThatItMixesUp() {

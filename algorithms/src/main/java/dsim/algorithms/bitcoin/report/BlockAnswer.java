@@ -84,10 +84,11 @@ final class BlockAnswer {
 
     /** The number of transactions, and the sum of their outputs. */
     static String total(Block block) {
-        return "It pays "
+        int count = block.transactions().size();
+        return "Its " + Numbers.counted(count, "transaction") + (count == 1 ? " pays " : " pay ")
                 + amount(block.transactions().stream()
                         .mapToDouble(BlockAnswer::satoshis)
-                        .sum()) + " in " + Numbers.counted(block.transactions().size(), "transaction") + ".";
+                        .sum()) + ".";
     }
 
     private static double satoshis(Transaction transaction) {

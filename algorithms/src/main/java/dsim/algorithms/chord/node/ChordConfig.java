@@ -62,7 +62,9 @@ public record ChordConfig(
     public enum Bug {
         NONE,
         /** A closer successor is adopted without asking whether it is alive. */
-        UNCHECKED_POINTER
+        UNCHECKED_POINTER,
+        /** A removal names only the identifier of its key, and so may remove another key. */
+        KEYLESS_REMOVAL
     }
 
     public enum Beginning {

@@ -216,7 +216,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     private void perform(Action action, Consumer<Performed> onAnswer) {
-        new ClientRequests(config.format(), calls, members.get(0).self, this::search, config.placement()::idOf)
+        new ClientRequests(config, calls, members.get(0).self, this::search)
                 .perform(action, history.begin(action, onAnswer));
     }
 

@@ -350,8 +350,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
     }
 
     private void perform(Action action, Consumer<Body.Performed> onAnswer) {
-        new ClientRequests(config.format(), calls, self, this::search, config.placement()::idOf)
-                .perform(action, history.begin(action, onAnswer));
+        new ClientRequests(config, calls, self, this::search).perform(action, history.begin(action, onAnswer));
     }
 
     // ---- entries

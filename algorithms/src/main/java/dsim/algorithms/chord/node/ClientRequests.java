@@ -2,6 +2,7 @@ package dsim.algorithms.chord.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.algorithms.chord.node.ChordConfig.Bug;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Fetched;
@@ -26,6 +27,7 @@ public final class ClientRequests {
 
     private final IdSpace space;
     private final boolean separatesKeys;
+    private final boolean removesByKey;
     private final Calls calls;
     private final Peer self;
     private final Lookup lookup;
@@ -39,11 +41,21 @@ public final class ClientRequests {
      * @param self sends the requests to owners
      */
     public ClientRequests(WireFormat format, Calls calls, Peer self, Lookup lookup) {
-        this(format, calls, self, lookup, key -> Optional.empty());
+        this(format, calls, self, lookup, key -> Optional.empty(), Bug.NONE);
     }
 
-    ClientRequests(
-            WireFormat format, Calls calls, Peer self, Lookup lookup, Function<String, Optional<BigInteger>> givenId) {
+    ClientRequests(ChordConfig config, Calls calls, Peer self, Lookup lookup) {
+        this(config.format(), calls, self, lookup, config.placement()::idOf, config.bug());
+    }
+
+    private ClientRequests(
+            WireFormat format,
+            Calls calls,
+            Peer self,
+            Lookup lookup,
+            Function<String, Optional<BigInteger>> givenId,
+            Bug bug) {
+        this.removesByKey = format.separatesKeys() && bug != Bug.KEYLESS_REMOVAL;
         this.givenId = givenId;
         this.space = format.space();
         this.separatesKeys = format.separatesKeys();
@@ -73,7 +85,7 @@ public final class ClientRequests {
                     id,
                     found -> ask(
                             found,
-                            separatesKeys ? new Body.DeleteKey(id, remove.key()) : new Body.Delete(id),
+                            removesByKey ? new Body.DeleteKey(id, remove.key()) : new Body.Delete(id),
                             onAnswer));
         } else if (action instanceof Action.Lookup wanted) {
             lookup.search(

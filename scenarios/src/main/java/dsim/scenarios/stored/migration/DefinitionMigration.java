@@ -43,6 +43,13 @@ public final class DefinitionMigration {
         return PROGRAM.matcher(stored).find() ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp-timeout: 15s");
     }
 
+    /** Lets Chord nodes with a given number of bits remove values by identifier, as they did up to release 0.9.0. */
+    public static String withKeylessChordRemovals(String stored) {
+        return stored.replaceAll(
+                "(?m)^(    run: chord\n(?:    .*\n)*?      bits: \\d+\n(?:      .*\n)*?      bug: )none$",
+                "$1keyless-removal");
+    }
+
     /** Whether a definition names its model of TCP. Definitions from releases up to 0.3.0 name no model, and mean the simple model. */
     public static boolean namesTcpModel(String stored) {
         return stored.lines()
