@@ -32,6 +32,10 @@ final class Listing {
         entries.put(heading, entry);
     }
 
+    boolean contains(String heading, String entry) {
+        return entries.containsEntry(heading, entry);
+    }
+
     /** The entries that another listing lacks. */
     List<String> missingIn(Listing other) {
         return entries.entries().stream()

@@ -49,7 +49,7 @@ class PublicInterfaceTest {
                 .filter(type -> !TEST_CODE.matcher(type.url().toString()).find())
                 .map(ClassPath.ClassInfo::load);
 
-        assertKeeps("java.txt", Signatures.of(types));
+        assertKeeps("java.txt", Signatures.of(types, Listing.read(LISTINGS.resolve("java.txt"))));
     }
 
     @Test

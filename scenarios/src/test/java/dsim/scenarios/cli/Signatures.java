@@ -21,10 +21,11 @@ final class Signatures {
 
     private Signatures() {}
 
-    static Listing of(Stream<Class<?>> types) {
+    /** An internal method is listed only if a release has promised it already. */
+    static Listing of(Stream<Class<?>> types, Listing released) {
         Listing listing = new Listing();
         types.filter(Signatures::isVisible)
-                .forEach(type -> Stream.concat(declaration(type), members(type))
+                .forEach(type -> Stream.concat(declaration(type), members(type, released))
                         .forEach(entry -> listing.add(
                                 type.getName(), WELL_KNOWN.matcher(entry).replaceAll(""))));
         return listing;
@@ -56,13 +57,17 @@ final class Signatures {
                         || List.of(type.getInterfaces()).contains(above));
     }
 
-    private static Stream<String> members(Class<?> type) {
+    private static Stream<String> members(Class<?> type, Listing released) {
         Stream<Member> inherited = supertypes(type)
                 .filter(Signatures::isOwn)
                 .flatMap(each ->
                         Stream.concat(Stream.of(each.getDeclaredFields()), Stream.of(each.getDeclaredMethods())));
         return Stream.concat(Stream.of(type.getDeclaredConstructors()), inherited)
                 .filter(member -> isVisible(member.getModifiers()) && !member.isSynthetic())
+                .filter(member -> !InternalNames.contain(member)
+                        || released.contains(
+                                type.getName(),
+                                WELL_KNOWN.matcher(signature(member)).replaceAll("")))
                 .map(Signatures::signature)
                 .filter(entry -> !entry.matches(".* (toString\\(|hashCode\\(|equals\\(java.lang.Object)\\)"));
     }
@@ -107,7 +112,9 @@ final class Signatures {
     }
 
     private static boolean isVisible(Class<?> type) {
-        return isVisible(type.getModifiers()) && (!type.isMemberClass() || isVisible(type.getDeclaringClass()));
+        return isVisible(type.getModifiers())
+                && !InternalNames.contain(type)
+                && (!type.isMemberClass() || isVisible(type.getDeclaringClass()));
     }
 
     private static boolean isVisible(int modifiers) {

@@ -1,0 +1,65 @@
+package dsim.scenarios.cli;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The types and methods that are public only for dsim's other packages. Their comments say "Internal", and no release promises them. */
+final class InternalNames {
+
+    private static final Pattern DECLARATION = Pattern.compile("(?s)\\bInternal[:,].*?\\*/([^{;]*)");
+
+    /** The internal declarations in the source file of each outermost type. */
+    private static final Map<Class<?>, List<String>> DECLARATIONS = new HashMap<>();
+
+    private InternalNames() {}
+
+    static boolean contain(Class<?> type) {
+        return declares(type, "(class|interface|enum|record) " + type.getSimpleName() + "\\b");
+    }
+
+    /** Overloads are told apart by the names of their parameters' types. */
+    static boolean contain(Member member) {
+        if (!(member instanceof Method method)) {
+            return false;
+        }
+        List<String> parameters = Stream.of(method.getParameterTypes())
+                .map(type -> "[^,]*\\b" + type.getSimpleName().replace("[]", "") + "\\b(<.*>)?[^,]*")
+                .toList();
+        return declares(
+                method.getDeclaringClass(), " " + method.getName() + "\\(" + String.join(",", parameters) + "\\)");
+    }
+
+    private static boolean declares(Class<?> type, String expression) {
+        return DECLARATIONS.computeIfAbsent(type.getNestHost(), InternalNames::read).stream()
+                .anyMatch(declaration ->
+                        Pattern.compile(expression).matcher(declaration).find());
+    }
+
+    private static List<String> read(Class<?> type) {
+        try {
+            for (String module : List.of("sim-core", "reports", "scenarios")) {
+                Path source =
+                        Path.of("..", module, "src/main/java", type.getName().replace('.', '/') + ".java");
+                if (Files.exists(source)) {
+                    return DECLARATION
+                            .matcher(Files.readString(source))
+                            .results()
+                            .map(match -> match.group(1))
+                            .toList();
+                }
+            }
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
