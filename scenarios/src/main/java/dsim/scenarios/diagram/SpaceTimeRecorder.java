@@ -263,10 +263,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
         }
         switch (event.kind()) {
             case SEND -> send(event);
-            case DUPLICATE ->
-                underWay.get(event.message()).stream()
-                        .findFirst()
-                        .ifPresent(sent -> underWay.put(event.message(), sent));
+            case DUPLICATE -> duplicate(event);
             case DELIVER, DROP -> end(event);
             case TIMER_SET ->
                 handled.getOrDefault(position(event.node()), Optional.empty())
@@ -371,7 +368,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
                 && filter.selects(event.subject())) {
             messages++;
             underWay.put(
-                    isLive ? content(event, from, to) : event.message(),
+                    key(event, from, to),
                     add(new RecordedEvent(
                             event.timeNanos(),
                             Kind.SEND,
@@ -384,8 +381,19 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
         }
     }
 
-    private static long content(TraceEvent event, int from, int to) {
-        return Mix.finish(Mix.step(Mix.step(from, to), Schema.fingerprintOf(event.subject())));
+    /** The network duplicates a message directly after it was sent. Both copies begin at that event. */
+    private void duplicate(TraceEvent event) {
+        List<RecordedEvent> waiting = underWay.get(key(event, position(event.node()), position(event.peer())));
+        if (!waiting.isEmpty()) {
+            waiting.add(waiting.get(waiting.size() - 1));
+        }
+    }
+
+    /** Identifies a message on its way. No id travels through real sockets, so a live run uses the sender, the receiver and the content. */
+    private long key(TraceEvent event, int from, int to) {
+        return isLive
+                ? Mix.finish(Mix.step(Mix.step(from, to), Schema.fingerprintOf(event.subject())))
+                : event.message();
     }
 
     /** A message that arrives or is dropped. Of one from outside, it is unknown when it was sent. */
@@ -393,7 +401,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
         boolean isDrop = event.kind() == Kind.DROP;
         int from = position(isDrop ? event.node() : event.peer());
         int to = position(isDrop ? event.peer() : event.node());
-        List<RecordedEvent> waiting = underWay.get(isLive ? content(event, from, to) : event.message());
+        List<RecordedEvent> waiting = underWay.get(key(event, from, to));
         int ending = isLive && isDrop ? waiting.size() - 1 : 0; // a live run drops a datagram as it is sent
         Optional<RecordedEvent> sent = waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.remove(ending));
         if (sent.isEmpty() && filter.equals(EventFilter.ALL) && (oneIn == 1 || !handled.containsKey(from))) {

@@ -12,6 +12,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,28 @@ class SpaceTimeRecorderTest {
                 .count();
         assertEquals(recorder.sent, recorder.messages);
         assertEquals(2 * recorder.sent, arrivals);
+    }
+
+    @Test
+    void connectsLiveDuplicatesAndLossesToTheirSendEvent() {
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.live();
+        TraceEvent event = new TraceEvent();
+
+        recorder.on(event.set(Kind.SEND, 10, P1, P2, PING, 1, 0, ""));
+        recorder.on(event.set(Kind.SEND, 20, P1, P2, PING, 2, 0, ""));
+        recorder.on(event.set(Kind.DUPLICATE, 20, P1, P2, PING, 3, 0, ""));
+        recorder.on(event.set(Kind.SEND, 30, P1, P2, PING, 4, 0, ""));
+        recorder.on(event.set(Kind.DROP, 30, P1, P2, PING, 5, 0, "loss"));
+        for (int id = 6; id <= 8; id++) {
+            recorder.on(event.set(Kind.DELIVER, 40, P2, P1, PING, id, 0, ""));
+        }
+
+        assertEquals(
+                List.of(30L, 10L, 20L, 20L),
+                recorder.events.stream()
+                        .filter(each -> each.kind != Kind.SEND)
+                        .map(end -> end.cause.atNanos)
+                        .toList());
     }
 
     @Test
