@@ -1,6 +1,7 @@
 package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
 import dsim.actor.Address;
@@ -84,7 +85,7 @@ final class RunStory {
             ImmutableList<Address> holders = ImmutableList.of();
             for (Period period : periods) {
                 RoleChange change = period.change();
-                if (period.isListed() && !change.holders().equals(holders)) {
+                if (period.isListed() && !ImmutableSet.copyOf(change.holders()).equals(ImmutableSet.copyOf(holders))) {
                     boolean hasNewHolder = !holders.containsAll(change.holders());
                     listed.add(new ListedRole(
                             change.atNanos(), state(change), hasNewHolder && waitingFaultBegins(change.atNanos())));

@@ -2,6 +2,7 @@ package dsim.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,6 +95,24 @@ class StoryTest {
     private static String answer(RunResult result) {
         return String.join(
                 " ", Answer.in(new RunReport(result).document().sections()).sentences());
+    }
+
+    @Test
+    void doesNotRepeatTheSameLeadersInAnotherOrder() {
+        for (int seed = 1; seed <= 20; seed++) {
+            RunResult result = ScenarioRun.evaluate(Scenario.parse("""
+                seed: %d
+                stop: {at: 6s}
+                network: {latency: 20ms..40ms, loss: 30%%}
+                nodes: {p: {run: bully, count: 4, params: {probe-every: 300ms, answer-within: 300ms}}}
+                """.formatted(seed)));
+            Set<String> before = Set.of();
+            for (String moment : new RunStory(result).moments().values()) {
+                Set<String> words = Set.copyOf(List.of(moment.split(",? ", -1)));
+                assertNotEquals(before, words, "seed " + seed);
+                before = words;
+            }
+        }
     }
 
     @ParameterizedTest
