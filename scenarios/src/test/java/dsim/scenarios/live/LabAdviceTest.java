@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.LiveMode;
+import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.document.Answer;
@@ -25,16 +26,44 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The advice of the labs appears exactly when it applies. Observers of live commands can follow a simulation too. */
 class LabAdviceTest {
 
-    private static <C extends Record, O extends Record> AdvisingObserver observer(
-            Algorithm<C, ?, ?> algorithm, LiveMode<C, ?, O> mode) {
-        return (AdvisingObserver) mode.observer(new LiveRequest<>(
+    private static <C extends Record> AdvisingObserver observer(Algorithm<C, ?, ?> algorithm) {
+        return (AdvisingObserver) observer(
                 ModeOptions.record(algorithm.config(), ImmutableMap.of()),
-                ModeOptions.record(mode.options(), ImmutableMap.of()),
-                () -> 0));
+                algorithm.liveModes().get(0));
     }
 
-    private static <C extends Record> AdvisingObserver observer(Algorithm<C, ?, ?> algorithm) {
-        return observer(algorithm, algorithm.liveModes().get(0));
+    private static <C extends Record, O extends Record> LiveObserver observer(C config, LiveMode<C, ?, O> mode) {
+        return mode.observer(new LiveRequest<>(config, ModeOptions.record(mode.options(), ImmutableMap.of()), () -> 0));
+    }
+
+    private static <C extends Record> LiveObserver observerOf(Group group, Algorithm<C, ?, ?> algorithm) {
+        return observer(
+                algorithm.config().cast(group.program().config()),
+                algorithm.liveModes().get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1ms, true", "1s, false"})
+    void gossipPeersSayIfTheirJoinsHaveOverlapped(String every, boolean haveOverlapped) {
+        Scenario scenario = Scenario.parse("""
+            stop: {at: 6s}
+            network: {latency: 5ms}
+            nodes:
+              seed: {run: gossip-lab-seed}
+              peer: {run: gossip-lab-peer, count: 4, start: {at: 1s, every: %s}}
+            """.formatted(every));
+        Group peers = scenario.groups().get(1);
+        LiveObserver observer = observerOf(peers, peers.algorithm());
+
+        ScenarioRun.of(scenario, event -> {
+            if (peers.addresses().contains(event.node())) {
+                observer.on(event);
+            }
+        });
+
+        assertEquals(
+                haveOverlapped,
+                Answer.in(observer.sections()).sentences().toString().contains("--join-every"));
     }
 
     private static Scenario group(String dialect, int days, String order) {

@@ -68,6 +68,18 @@ class LiveServersIT {
         }
     }
 
+    @Test
+    void aSeedCountsThePeersThatItStillLists() throws IOException {
+        try (Running seed = start("live gossip-seed")) {
+            for (int port : List.of(6001, 6002, 6002, 6003)) {
+                tell(seed, "127.0.0.1:" + port + ":0");
+            }
+            tell(seed, "Dead Node:127.0.0.1:6003:1700000000:127.0.0.1:6001");
+
+            seed.stop().assertSays(ExitCode.OK, "lists 2 peers");
+        }
+    }
+
     private void assertDegrees(List<String> expected, boolean areInconsistent) {
         JsonNode report = JsonMapper.shared()
                 .readTree(Shell.in(directory)

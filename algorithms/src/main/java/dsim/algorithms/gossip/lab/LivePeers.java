@@ -32,12 +32,17 @@ final class LivePeers implements AdvisingObserver {
     /** A little more than the 13 s between the liveness requests of the lab. */
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(15);
 
+    private static final String OVERLAPPING_JOINS =
+            "Some peers joined at the same time, so the degrees can differ from run to run. To let them join one by one, raise --join-every.";
+
     private final SetMultimap<String, String> neighbours = LinkedHashMultimap.create();
     private final Set<String> joined = new LinkedHashSet<>();
     private final LabPeer.Config config;
     private final Set<Address> known = new LinkedHashSet<>();
     private final DeathReports deaths;
     private final Set<Address> unreachableSeeds = new HashSet<>();
+    private int started;
+    private boolean haveJoinsOverlapped;
     private long received;
     private long copies;
 
@@ -48,12 +53,16 @@ final class LivePeers implements AdvisingObserver {
 
     record Options(
             @Param(value = "number of peers", byDefault = "1", min = "1", max = "1000")
-            int count) {
+            int count,
+
+            @Param(value = "time between the starts of two peers", byDefault = "100ms", max = "1h")
+            Duration joinEvery) {
 
         String scenario() {
             return count == 1
                     ? "nodes: {peer: {run: gossip-lab-peer}}"
-                    : "nodes: {peer: {run: gossip-lab-peer, count: " + count + ", start: {every: 100ms}}}";
+                    : "nodes: {peer: {run: gossip-lab-peer, count: " + count + ", start: {every: " + joinEvery.toNanos()
+                            + "ns}}}";
         }
     }
 
@@ -61,7 +70,10 @@ final class LivePeers implements AdvisingObserver {
     public void on(TraceEvent event) {
         deaths.on(event);
         String peer = event.node().host();
-        if (event.subject() instanceof Joined) {
+        if (event.kind() == TraceEvent.Kind.START) {
+            haveJoinsOverlapped |= started > joined.size();
+            started++;
+        } else if (event.subject() instanceof Joined) {
             joined.add(peer);
         } else if (event.subject() instanceof GossipObservation.NeighboursAdded added) {
             added.neighbours().forEach(neighbour -> known.add(neighbour.address()));
@@ -136,6 +148,7 @@ final class LivePeers implements AdvisingObserver {
                 Answer.of("This run's part of the overlay has " + joined.size() + " peers."),
                 GossipAnswer.ofDegrees(joined.stream()
                         .mapToInt(peer -> neighbours.get(peer).size())
-                        .toArray())));
+                        .toArray()),
+                Answer.of(haveJoinsOverlapped ? OVERLAPPING_JOINS : "")));
     }
 }
