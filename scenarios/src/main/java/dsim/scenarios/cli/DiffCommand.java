@@ -106,7 +106,8 @@ final class DiffCommand implements Callable<Integer> {
             NamedRun.Execution execution = run.prepareAndRun(diagram::among, diagram);
             RunResult result = execution.result();
             return new Side(
-                    letter + ": " + result.scenario().name() + ", seed "
+                    letter + ": " + (run.isLive() ? "live " : "")
+                            + result.scenario().name() + ", seed "
                             + result.scenario().seed()
                             + changes.stream()
                                     .filter(each -> !each.startsWith(SEED))
@@ -177,7 +178,10 @@ final class DiffCommand implements Callable<Integer> {
             long index = Math.max(0, span.after() - BEFORE) + at + 1;
             summary = "the first different event is event " + Numbers.grouped(index);
             sections.add(events("eventsOfA", a, inA, at, AFTER), events("eventsOfB", b, inB, at, AFTER));
-            answer = answer.showing(fewEvents(a, inA, at), fewEvents(b, inB, at));
+            // Real times differ from the first event on, so only the metrics of a live run are worth comparing.
+            answer = a.run().isLive() || b.run().isLive()
+                    ? answer.showing(metrics(a, b))
+                    : answer.showing(fewEvents(a, inA, at), fewEvents(b, inB, at));
             sections.add(diagram(a, inA, at), diagram(b, inB, at));
         }
         sections.add(answer);

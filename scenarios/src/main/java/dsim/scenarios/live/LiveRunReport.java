@@ -15,6 +15,7 @@ import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Value;
+import dsim.live.LiveSummary;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.run.Measured;
@@ -89,7 +90,9 @@ public final class LiveRunReport {
         report = plan.namingLeftOutFaults(report, result.run().scenario());
         if (hasUsersChecks) {
             report = Untested.of(changes.setAside())
-                    .addTo(withLosses(report), NotApplied.in(plan, result.run().scenario()));
+                    .addTo(
+                            withEarlyEnd(withLosses(report)),
+                            NotApplied.in(plan, result.run().scenario()));
         }
         return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
     }
@@ -135,7 +138,7 @@ public final class LiveRunReport {
         };
     }
 
-    /** A replay shows the player and the metrics of the run too. The answer and the verdict remain those of the command's own report. */
+    /** A replay shows the player and the metrics of the run too. The answer and the verdict come from the command's own report. */
     private static Document withRun(Document own, Document ofRun) {
         Set<String> taken = JsonPrinter.object(own).keySet();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
@@ -168,6 +171,22 @@ public final class LiveRunReport {
                 : answering(report, "The scenario's network has lost " + Numbers.counted(lost, "message") + ".");
     }
 
+    /** A check of the final state may fail only because {@code --for} or Ctrl-C has ended the run before the end of its scenario. */
+    private Document withEarlyEnd(Document report) {
+        RunResult run = result.run();
+        long plannedNanos = run.scenario().stop().at().map(Duration::toNanos).orElse(0L);
+        if (isTruncated
+                || result.end().reason() == LiveSummary.Reason.NODES_DOWN
+                || run.virtualNanos() >= plannedNanos
+                || !UntestedChecks.mayPassLater(run)) {
+            return report;
+        }
+        return answering(
+                report,
+                "This run was ended before the scenario's " + RunReport.time(plannedNanos)
+                        + " were over, which may be why it fails. Run it for longer.");
+    }
+
     private Document withoutVerdict(Document report) {
         String summary = "no verdict, because the recording ends at "
                 + RunReport.time(result.run().virtualNanos());
@@ -187,7 +206,7 @@ public final class LiveRunReport {
                 .ifPresent(reach -> sentences.addAll(reach.sentences(findings.hasTroubleLasted() || hasFailed)));
         if (result.findings().isEmpty() && adviser.peers().isPresent()) {
             sentences.add(
-                    "This recording is of an earlier release, which did not store whether the run reached its peers.");
+                    "This recording is from an earlier release, which did not store whether the run reached its peers.");
         }
         sentences.addAll(adviser.warnings());
         Document counted =

@@ -56,7 +56,6 @@ final class PlanRunner {
 
     /** Schedules the plan, before the run. No node reads a message between the requests of one instant. */
     void schedule() {
-
         ImmutableList<FaultSchedule.Entry> faults = scenario.faults().entries();
         for (int fault : ContiguousSet.closedOpen(0, faults.size())) {
             FaultSchedule.Entry entry = faults.get(fault);
@@ -100,8 +99,8 @@ final class PlanRunner {
 
     private void begin(int position, FaultSchedule.Entry entry) {
         announce(Act.FAULT, position);
-        if (entry.fault()
-                instanceof Fault.OfNodes) { // the network carries out the other faults when they are announced
+        // The network carries out the other faults when they are announced.
+        if (entry.fault() instanceof Fault.OfNodes) {
             hitNodes(position, entry);
         }
     }

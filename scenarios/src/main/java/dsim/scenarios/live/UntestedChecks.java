@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested. */
 public final class UntestedChecks {
@@ -68,6 +69,17 @@ public final class UntestedChecks {
         return check >= claims.size()
                 || claims.get(check) instanceof ExpectationSpec.Always
                 || claims.get(check) instanceof ExpectationSpec.History;
+    }
+
+    /** Whether a run has failed, but only in checks that are judged at its end, so that a longer run might pass. */
+    static boolean mayPassLater(RunResult result) {
+        return result.outcome() == Status.FAIL
+                && IntStream.range(0, result.verdicts().size())
+                        .filter(check -> !result.verdicts().get(check).holds())
+                        .noneMatch(check -> isOfSafety(result, check)
+                                || (result.scenario().claims().get(check)
+                                                instanceof ExpectationSpec.Eventually eventually
+                                        && eventually.within().isPresent()));
     }
 
     /** Turns a failed verdict into a vacuous verdict. */

@@ -121,6 +121,29 @@ class WithNetworkIT {
         assertEquals("[\"network\"]", live.get("notApplied").toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1h, true", "200ms, false"})
+    void saysIfAFailedRunWasEndedBeforeItsScenario(String end, boolean isEarly) throws IOException {
+        JsonNode live = live("""
+    stop: {at: %s}
+    network: {loss: 100%%}
+    nodes: {p: {run: bully, count: 3}}
+    expect: [{at: end, metric: messages.delivered, min: 1}]
+    """.formatted(end), "--with-network --for 200ms");
+
+        assertEquals("fail", live.get("verdict").asString());
+        assertEquals(isEarly, live.get("answer").toString().contains("for longer"));
+    }
+
+    @Test
+    void isComparedWithItsSimulationByTheMetrics() throws IOException {
+        live(ECHO + "network: {duplicate: 100%}", "--as-planned");
+
+        Shell.in(directory)
+                .run("diff", "s.yaml", "s.rec", "--brief")
+                .assertSays(ExitCode.DIVERGED, "A: s,", "B: live s,", "messages.delivered 6 2");
+    }
+
     @Test
     void refusesToCutTcp() throws IOException {
         Files.writeString(directory.resolve("s.yaml"), """
