@@ -73,12 +73,14 @@ public record LiveReplayRun(
      *
      * @param text the recording
      * @param build this program
+     * @param clock is given the recorded readings before each step
      * @param listeners see every event, with the names of the nodes
      * @throws BrokenRecordException if it is damaged elsewhere than at its end, is invalid, or is of a later release
      */
-    public static LiveReplayRun of(Reader text, AlgorithmRegistry registry, Build build, TraceSink... listeners)
+    public static LiveReplayRun of(
+            Reader text, AlgorithmRegistry registry, Build build, ObserverClock clock, TraceSink... listeners)
             throws BrokenRecordException, IOException {
-        return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run();
+        return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run(clock);
     }
 
     /**
@@ -150,13 +152,14 @@ public record LiveReplayRun(
             return reading.orThrow();
         }
 
-        LiveReplayRun run() throws BrokenRecordException, IOException {
+        LiveReplayRun run(ObserverClock clock) throws BrokenRecordException, IOException {
             UnaryOperator<Map<?, ?>> current = recording.origin().stepReader();
             Optional<Map<?, ?>> line = lines.next();
             while (line.isPresent() && end.isEmpty()) {
                 if (line.get().containsKey("ended")) {
                     end = line;
                 } else {
+                    clock.replay(line.get());
                     compare(StepJson.read(current.apply(line.get())));
                 }
                 line = lines.next();

@@ -31,6 +31,7 @@ public final class Recorder implements StepSink, Closeable {
     private final LineHash hash = new LineHash();
     private ImmutableMap<String, String> options = ImmutableMap.of();
     private ScenarioChanges changes = ScenarioChanges.NONE;
+    private Optional<ObserverClock> clock = Optional.empty();
     private long bytes;
     private long steps;
     private boolean hasFailed;
@@ -67,10 +68,21 @@ public final class Recorder implements StepSink, Closeable {
         changes = ofScenario;
     }
 
+    /** Stores the readings of a clock with the steps. */
+    public void follow(ObserverClock ofObserver) {
+        clock = Optional.of(ofObserver);
+        ofObserver.beginRecording();
+    }
+
     @Override
     public void on(Step step) {
+        ImmutableMap<String, Object> readings =
+                clock.map(ObserverClock::takeReadings).orElse(ImmutableMap.of());
         if (stopped.isEmpty()) {
-            write(JsonPrinter.line(StepJson.of(step)));
+            write(JsonPrinter.line(ImmutableMap.<String, Object>builder()
+                    .putAll(StepJson.of(step))
+                    .putAll(readings)
+                    .buildOrThrow()));
             steps += stopped.isEmpty() ? 1 : 0;
         }
     }

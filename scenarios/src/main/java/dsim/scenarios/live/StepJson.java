@@ -29,7 +29,7 @@ import java.util.Optional;
  *       {@code revisions}, {@code scenario}, {@code definition} (the scenario as {@code check --resolved} prints it), {@code nodes} (the
  *       addresses of the nodes), {@code options}, {@link ScenarioChanges changes}, and {@code asPlanned} and {@code withNetwork} if they are true
  *   <li>a step: {@code node}, {@code at} (nanoseconds since the start), {@code input}, {@code clock} (the time of day, if the actor has
- *       read it), {@code does} (a description of what the actor did)
+ *       read it), {@code does} (a description of what the actor did), {@link ObserverClock observerClock} (if the observer has read it)
  *   <li>the last line: {@code ended} (why the run ended), {@code at}, {@code steps}, {@link HostFindings host}, {@code digest},
  *       {@code sha256} (the hash of all lines)
  * </ul>

@@ -16,6 +16,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.stored.Build;
+import dsim.scenarios.testkit.Shell;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.Reader;
@@ -54,7 +55,11 @@ class AsPlannedIT {
         }
         assertEquals(LiveSummary.Reason.STOPPED, result.end().reason());
         try (Reader text = Files.newBufferedReader(file)) {
-            LiveReplayRun replay = LiveReplayRun.of(text, LiveRuns.REGISTRY, new Build(BuildVersion.number(), "test"));
+            LiveReplayRun replay = LiveReplayRun.of(
+                    text,
+                    LiveRuns.REGISTRY,
+                    new Build(BuildVersion.number(), "test"),
+                    new ObserverClock(Shell.STOPPED));
             assertTrue(replay.isIdentical());
             assertEquals(result.run().ledger(), replay.result().run().ledger());
             assertEquals(result.run().outcome(), replay.result().run().outcome());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Running;
@@ -31,12 +32,17 @@ class ReplayedAnswerIT {
     @TempDir
     private Path directory = Path.of("");
 
+    /** The clock runs, so that a time which the replay measures again differs from the live time. */
+    private Shell shell() {
+        return Shell.in(directory).with(Ticker.systemTicker());
+    }
+
     private Shell.Said run(String command) {
-        return Shell.in(directory).run(command.split(" ", -1));
+        return shell().run(command.split(" ", -1));
     }
 
     private Running start(String command, String file) {
-        return Shell.in(directory).start((command + " --json --record " + file).split(" ", -1));
+        return shell().start((command + " --json --record " + file).split(" ", -1));
     }
 
     private JsonNode assertSameInReplay(Shell.Said said, String file) {
@@ -99,6 +105,20 @@ class ReplayedAnswerIT {
                         "peer.rec");
             }
             assertSameInReplay(first.stop(), "server.rec");
+        }
+    }
+
+    @Test
+    void forTheReactionTimesOfADetector() {
+        try (Running feed = start("serve pricefeed --port 0 --arbitrage 100% --every 50ms", "feed.rec");
+                Running detector =
+                        start("live arbitrage 127.0.0.1:" + feed.port() + " --max-age 5min", "detector.rec")) {
+            JsonNode report = assertSameInReplay(
+                    detector.records(directory.resolve("detector.rec"), "CycleFound")
+                            .stop(),
+                    "detector.rec");
+
+            assertTrue(report.at("/detection/reactionMax").asDouble() > 0);
         }
     }
 

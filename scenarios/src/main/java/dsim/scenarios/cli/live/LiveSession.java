@@ -35,6 +35,7 @@ import dsim.scenarios.live.LiveResult;
 import dsim.scenarios.live.LiveRun;
 import dsim.scenarios.live.LiveRunReport;
 import dsim.scenarios.live.LiveSentences;
+import dsim.scenarios.live.ObserverClock;
 import dsim.scenarios.live.PeerWatch;
 import dsim.scenarios.live.Recorder;
 import dsim.scenarios.live.ScenarioChanges;
@@ -60,6 +61,7 @@ final class LiveSession {
     private final Console console;
     private final LiveOptions options;
     private final ReportOptions files;
+    private Optional<ObserverClock> observerClock = Optional.empty();
     private ScenarioChanges changes = ScenarioChanges.NONE;
     private Optional<String> note = Optional.empty();
     private Alternatives alternatives = Alternatives.NONE;
@@ -82,6 +84,12 @@ final class LiveSession {
         this.console = console;
         this.options = options;
         this.files = files;
+    }
+
+    /** Creates the clock for the observer of this session. A recording stores its readings. */
+    ObserverClock newObserverClock() {
+        observerClock = Optional.of(new ObserverClock(console.clock()));
+        return observerClock.get();
     }
 
     /** Sets a sentence to be printed before the run. */
@@ -147,6 +155,7 @@ final class LiveSession {
         files.check(console);
         Optional<Recorder> recorder = options.recorder(console);
         recorder.ifPresent(file -> file.describe(modeOptions, changes));
+        recorder.ifPresent(file -> observerClock.ifPresent(file::follow));
         Optional<LogFile> log = options.logFile(console);
         try (Interruption interruption = new Interruption(console);
                 Percent progress = new Percent(console, "percent", 100);

@@ -8,6 +8,7 @@ import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.ModeOptions;
+import dsim.scenarios.live.ObserverClock;
 import dsim.scenarios.live.Recording;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.Source;
@@ -38,7 +39,7 @@ record RecordedMode<C extends Record, O extends Record>(Recording recording, Liv
     }
 
     /** A new observer; empty if the recording lacks options that it needs, as those before 0.3.0 do. */
-    Optional<LiveObserver> observer(Console console) {
+    Optional<LiveObserver> observer(ObserverClock clock) {
         Optional<ImmutableMap<String, String>> options = recording.options();
         if (options.isEmpty() && mode.options() != LiveMode.NoOptions.class) {
             return Optional.empty();
@@ -49,7 +50,7 @@ record RecordedMode<C extends Record, O extends Record>(Recording recording, Liv
                         .ifPresent(value -> given.put(name, value)));
         try {
             O further = ModeOptions.record(mode.options(), given.buildOrThrow());
-            return Optional.of(mode.observer(new LiveRequest<>(config, further, console.clock()::read)));
+            return Optional.of(mode.observer(new LiveRequest<>(config, further, clock)));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // the steps can be verified without it
         }

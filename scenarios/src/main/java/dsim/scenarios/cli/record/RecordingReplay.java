@@ -19,6 +19,7 @@ import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.LiveRunReport;
 import dsim.scenarios.live.LiveSentences;
+import dsim.scenarios.live.ObserverClock;
 import dsim.scenarios.live.Recording;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
@@ -63,8 +64,14 @@ public final class RecordingReplay {
     /** Invalid UTF-8 is replaced: a recording may be truncated inside a character. */
     static LiveReplayRun run(Console console, Path file, TraceSink... listeners)
             throws BrokenRecordException, IOException {
+        return run(console, file, new ObserverClock(console.clock()), listeners);
+    }
+
+    private static LiveReplayRun run(Console console, Path file, ObserverClock clock, TraceSink... listeners)
+            throws BrokenRecordException, IOException {
         try (Reader text = new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
-            return LiveReplayRun.of(text, console.algorithms(), CodeFingerprint.of(console.algorithms()), listeners);
+            return LiveReplayRun.of(
+                    text, console.algorithms(), CodeFingerprint.of(console.algorithms()), clock, listeners);
         }
     }
 
@@ -98,8 +105,9 @@ public final class RecordingReplay {
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
             Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, recording);
+            ObserverClock clock = new ObserverClock(console.clock());
             LiveObserver observer =
-                    command.flatMap(mode -> mode.observer(console)).orElse(event -> {});
+                    command.flatMap(mode -> mode.observer(clock)).orElse(event -> {});
             TraceSink told = narrates
                     ? narration
                             .begin(scenario(console, file))
@@ -107,7 +115,7 @@ public final class RecordingReplay {
                             .listening(Maps.filterValues(recording.addresses(), address -> address.port() != 0))
                     : event -> {};
 
-            LiveReplayRun replay = run(console, file, drawn, observer, told, interruption);
+            LiveReplayRun replay = run(console, file, clock, drawn, observer, told, interruption);
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             Optional<Divergence> divergence = divergence(replay);
             if (divergence.isPresent()) {
