@@ -111,8 +111,8 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
             ring.put(mark(currency), stages.get(stages.size() - 1).stages(stages));
         }
         Appearance weights = edges(work.cycle().steps());
-        List<Appearance> captions = new ArrayList<>(List.of(
-                weights.news("Bellman–Ford gives each exchange the weight −ln(rate), and starts all distances at 0")));
+        List<Appearance> captions = new ArrayList<>(List.of(weights.news(
+                "Bellman–Ford starts all distances at 0; the arrows show some edges with their weights −ln(rate)")));
         work.rounds()
                 .forEach(
                         round -> captions.add(weights.news("round " + round.number() + " of " + (work.vertexCount() - 1)

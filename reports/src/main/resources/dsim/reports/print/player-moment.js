@@ -11,10 +11,11 @@ function momentAt(run, pace, millis, nanos, step) {
   const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / width, y: y / 1000, outage: '', roles: [],
     isStarted: !(run.startTimes[node] > nanos), look: looks[node]}));
   const marks = looks.slice(places.length).map(look => ({look}));
+  const final = step ? looksAt(run, nanos) : looks; // a role that begins at this instant waits for its node's step
   for (const span of run.states) {
     const node = isNow(span) && nodes[run.positions.get(span.node)];
     if (node && span.isDown) node.outage = span.label;
-    else if (node) node.roles.push(span);
+    else if (node && (span.from < nanos || node.look === final[run.positions.get(span.node)])) node.roles.push(span);
   }
   const cuts = run.scene.cuts.filter(isNow), partition = cuts.findLast(cut => cut.isPartition);
   const apart = partition && Math.min(1, step ? 1 : (millis - pace.millisAt(partition.from)) / 300,

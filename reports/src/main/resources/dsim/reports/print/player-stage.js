@@ -55,7 +55,7 @@ function createStage(canvas) {
     stroke(colour.grid, 3);
     pen.beginPath();
     moment.links.forEach(([from, to]) => addLine(nodes[from].point, nodes[to].point));
-    stroke(colour.grid, 1.5);
+    stroke(zoom > 1 ? colour.faint : colour.grid, 1.5 / zoom); // a projector loses pale lines
     pen.beginPath();
     for (const {parts: [senders, receivers]} of cuts.filter(cut => !cut.isPartition)) {
       senders.slice(0, 20).forEach(from => receivers.slice(0, 20).forEach(to => addLine(nodes[from].point, nodes[to].point)));

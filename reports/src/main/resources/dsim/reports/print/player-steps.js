@@ -9,29 +9,31 @@ const IN_FOCUS_MAX = 8;
 const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
 
 /**
- * The steps of a run are its narration. If the narration mentions no message, the lost messages are added. If the algorithm narrates
- * nothing, its news take that place, or else its messages and reports. Chapters follow where the steps run out.
+ * The steps of a run are its narration. If the narration mentions no message, the lost messages are added. So are the sent messages,
+ * unless they are records of an algorithm that chooses its own news. Without any narration, the news or the nodes' reports take its
+ * place. Chapters follow where the steps run out.
  */
 function findSteps(run) {
   const {scene} = run;
   const told = scene.steps.map(([at, event, text], number) => ({at, event, number, text: text || run.sentences.get(event)}));
   const changes = new Set(run.changes), own = told.filter(({event}) => event >= 0 && !changes.has(event));
-  const isUntold = !own.length && !scene.hasNews
-      ? event => run.kind[event] === run.SEND || run.kind[event] === run.DROP || isTold(run, event)
-      : event => run.kind[event] === run.DROP;
+  const isUntold = event => run.kind[event] === run.DROP
+      || run.kind[event] === run.SEND && (!scene.hasNews || own.length && !isRecord(run, event))
+      || !own.length && !scene.hasNews && isTold(run, event);
   const untold = [];
   let end = scene.hasMoreSteps ? told.at(-1).at : Infinity;
   if (own.every(({event}) => run.isLocal(event))) {
     for (let event = 0; event < run.kind.length && run.time[event] < end; event++) {
       if (isUntold(event) && (run.isLocal(event) || !isRoutine(run, run.origin(event)))) {
-        untold.push({at: run.time[event], event, text: describeStep(run, event)});
+        untold.push({at: run.time[event], event, order: event, text: describeStep(run, event)});
         if (untold.length === UNTOLD_MAX) end = run.time[event];
       }
     }
   }
   const times = new Set(told.map(step => step.at));
   const chapters = scene.captions.filter(({at}) => !times.has(at) && (at > end || !own.length && scene.hasNews));
-  return [...told, ...untold, ...chapters.map(chapter => ({...chapter, event: -1}))].sort((a, b) => a.at - b.at);
+  told.forEach((step, i) => step.order = Math.max(step.event, told[i - 1]?.order ?? -1));
+  return [...told, ...untold, ...chapters.map(chapter => ({...chapter, event: -1, order: -1}))].sort((a, b) => a.at - b.at || a.order - b.order);
 }
 
 function describeStep(run, event) {

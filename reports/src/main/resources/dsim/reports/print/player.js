@@ -44,12 +44,16 @@ function createPlayer(parent, colours, onTime) {
     player.ondraw(moment.nodes[selected], isPlaying);
   }
 
+  /** Whether further steps of the same instant follow the step that is shown. */
+  const isUnfinished = () => current >= 0 && steps[current + 1]?.at === nanos;
+
   /** A step's sentence is the headline, above its chapter. While time runs, the chapter is the headline, because it changes less often. */
   function writeCaption() {
-    const event = latest(run.scene.captions, steps[current + 1]?.at === nanos && current >= 0 ? nanos - 1 : nanos);
+    const event = latest(run.scene.captions, isUnfinished() ? nanos - 1 : nanos);
     const title = event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '', sentence = latest(steps, nanos);
     const isRecent = sentence?.at > (event?.at ?? -1) && millis - pace.millisAt(sentence.at) < SENTENCE_STAYS;
-    setText(headline, steps[current]?.text ?? title);
+    const isAtStart = nanos === 0 && !isPlaying && steps.length && (document.fullscreenElement || !title);
+    setText(headline, steps[current]?.text ?? (isAtStart ? 'Press → for the first step' : title));
     headline.classList.toggle('long', headline.textContent.length > 125);
     setText(subline, current >= 0 ? `step ${current + 1} of ${steps.length}${title && ' · ' + title}` : isRecent ? sentence.text : '');
   }
@@ -123,7 +127,7 @@ function createPlayer(parent, colours, onTime) {
 
   function jump(direction) {
     const before = isPlaying ? pace.nanosAt(millis - 700) : nanos;
-    goTo(direction > 0 ? stops.find(stop => stop > nanos) ?? run.end : stops.findLast(stop => stop < before) ?? 0);
+    goTo(direction > 0 ? stops.find(stop => stop > nanos || isUnfinished() && stop === nanos) ?? run.end : stops.findLast(stop => stop < before) ?? 0);
   }
 
   function select(node) {

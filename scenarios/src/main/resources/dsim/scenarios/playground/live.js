@@ -156,8 +156,20 @@
   /** Such as 43 after 42, and su:1234568 after su:1234567. */
   const seedAfter = text => text.replace(/^0x.*|\d*$/i, number => BigInt.asUintN(64, BigInt(number) + 1n));
 
-  const change = settings => execute({...steps[at], settings: {...steps[at].settings, ...settings}});
-  const set = settings => next(() => change(settings));
+  /** A field that returns to its first value is no change any more. */
+  function change(values) {
+    const original = steps.find(step => step.base === steps[at].base && !Object.keys(step.settings).length);
+    const before = new Map(original && [['network.loss', original.loss], ...original.groups.map(([each, size]) => [`nodes.${each}.count`, String(size)])]);
+    const settings = Object.entries({...steps[at].settings, ...values}).filter(([path, value]) => before.get(path) !== value);
+    return execute({...steps[at], settings: Object.fromEntries(settings)});
+  }
+
+  /** Applies the value of a field, unless another scenario has been loaded meanwhile. Afterwards, the arrow keys step again. */
+  function set(settings) {
+    const meant = name;
+    document.activeElement.blur();
+    next(() => name === meant && change(settings));
+  }
 
   /** Changes the faults of the scenario, and runs it. */
   const edit = (how, value) => next(async () => {
@@ -218,8 +230,12 @@
 
   const seconds = nanos => (nanos / 1e9).toFixed(9).replace(/\.?0+$/, '') + 's';
 
-  const toggleNode = (node, nanos) =>
-      edit('faults+', `{at: ${seconds(Math.ceil((nanos + 1) / 1e5) * 1e5)}, ${node.outage === 'down' ? 'restart' : 'crash'}: ${node.name}}`);
+  /** A paused player moves on to the new fault, so that the click has a visible effect. */
+  async function toggleNode(node, nanos) {
+    const instant = Math.ceil((nanos + 1) / 1e5) * 1e5;
+    const isDone = await edit('faults+', `{at: ${seconds(instant)}, ${node.outage === 'down' ? 'restart' : 'crash'}: ${node.name}}`);
+    if (isDone && !player.drawn().isPlaying) player.seek(instant);
+  }
 
   player.hint = 'Shift-click a node to see its state';
   player.onnode = (node, nanos) => steps.length && toggleNode(node, nanos);

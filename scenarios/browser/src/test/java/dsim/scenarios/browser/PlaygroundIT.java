@@ -55,6 +55,7 @@ class PlaygroundIT extends WithVisitor {
 
         visitor.changes(DIGEST, () -> visitor.pointAt("nodes[5]").click().perform());
 
+        visitor.sees("drawn().nodes[5].outage === 'down'");
         visitor.click("restarts");
         assertEquals(
                 "25000000000,down,", visitor.read("[drawn().nanos, drawn().nodes[5].outage, drawn().nodes[6].outage]"));
