@@ -9,6 +9,7 @@ import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
 import dsim.algorithm.Sentences;
+import dsim.algorithms.election.AgreementShare;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.check.Linearizable;
@@ -72,6 +73,9 @@ public final class Raft implements AlgorithmProvider {
                         MetricDefinition.Unit.SECONDS,
                         "time without a running leader of the highest term, the first election included",
                         CurrentLeader::leaderless))
+                .metric(AgreementShare.definition(shared -> new KnownLeaders(shared.groups(Config.class).stream()
+                        .flatMap(group -> group.nodes().stream())
+                        .toList())))
                 .timeout("raft.leaderless", config -> config.electionTimeout().high())
                 .check(
                         "has-leader",
