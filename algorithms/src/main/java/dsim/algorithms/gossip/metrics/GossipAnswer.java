@@ -32,6 +32,9 @@ public final class GossipAnswer {
     /** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
     private static final int FEW_SAMPLES = 100;
 
+    /** From this p-value up, the few samples are five standard errors away from a rejection. */
+    private static final double CLEAR_P = 0.25;
+
     private static final int DEGREES_LISTED = 30;
 
     private GossipAnswer() {}
@@ -50,7 +53,7 @@ public final class GossipAnswer {
             answer.add(exponent(fit));
         }
         if (fit.samples() >= PEERS_FOR_ALPHA) {
-            answer.add(test(degrees, FEW_SAMPLES));
+            answer.add(quickTest(degrees));
         }
         metric.apply("gossip.coverage")
                 .value()
@@ -151,14 +154,26 @@ public final class GossipAnswer {
                 + ".";
     }
 
+    /** Like {@link #test}, but draws all {@link #SAMPLES} only if they could change the verdict. */
+    static String quickTest(Measurement degrees) {
+        return test(degrees, FEW_SAMPLES, SAMPLES);
+    }
+
     /** The discrete fit with its p-value, from the number of peers by degree. Empty if the degrees allow no fit. */
     static String test(Measurement degrees, int samples) {
+        return test(degrees, samples, samples);
+    }
+
+    private static String test(Measurement degrees, int samples, int samplesIfClose) {
         Tally tally = Tally.of(each(degrees));
         if (tally.distinct() - tally.indexOf(1) < 2) {
             return "";
         }
         PowerLawFit fit = PowerLawFit.of(Scale.DISCRETE, tally);
         Bootstrap test = Bootstrap.of(tally, fit, samples, Seed.of(1));
+        if (samplesIfClose > samples && fit.tail() >= PowerLawStudy.TAIL_MIN && test.p() > 0 && test.p() < CLEAR_P) {
+            test = Bootstrap.of(tally, fit, samplesIfClose, Seed.of(1));
+        }
         String meaning = switch (PowerLawStudy.of(tally, fit, Optional.of(test)).finding()) {
             case NOT_ENOUGH_DATA ->
                 ", but it covers only " + Numbers.counted(fit.tail(), "peer") + ", too few to show a power law.";
