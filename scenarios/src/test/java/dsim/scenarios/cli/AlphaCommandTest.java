@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -268,9 +269,22 @@ class AlphaCommandTest {
 
         assertEquals(single[2], all.get("alphaMedian").asDouble(), 1e-9);
         assertEquals(
-                Math.max(single[2] - single[1], single[3] - single[2]),
+                Arrays.stream(single)
+                        .map(alpha -> Math.abs(alpha - single[2]))
+                        .sorted()
+                        .toArray()[2],
                 all.get("alphaSpread").asDouble(),
                 1e-9);
+    }
+
+    @Test
+    void keepsTheSpreadAboveOne() {
+        for (JsonNode row : json(
+                        "--rules", "preferential,uniform", "--sizes", "10,20", "--bootstrap", "0", "--seeds", "11..20")
+                .get("overlays")) {
+            assertTrue(
+                    row.get("alphaMedian").asDouble() - row.get("alphaSpread").asDouble() > 1, row.toString());
+        }
     }
 
     @Test

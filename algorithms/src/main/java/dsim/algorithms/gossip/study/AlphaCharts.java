@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 final class AlphaCharts {
 
     private static final String MEDIANS =
-            "A mark is the median of the discrete fits of single overlays, and its bar covers at least their middle half.";
+            "A mark is the median of the discrete fits of single overlays, and its bar covers half of these fits.";
 
     private AlphaCharts() {}
 

@@ -66,7 +66,7 @@ enum AlphaClaim {
                         new double[] {FOUR_PEERS.claimed.lowerEndpoint(), ABOVE_TWENTY.claimed.lowerEndpoint()}),
                 Series.band(
                         "claimed with more peers: 2 to 3",
-                        new double[] {from, Math.max(largest, LARGE.sizes.lowerEndpoint())},
+                        new double[] {LARGE.sizes.lowerEndpoint(), Math.max(largest, 2 * from)},
                         new double[] {low, low},
                         new double[] {high, high}));
     }

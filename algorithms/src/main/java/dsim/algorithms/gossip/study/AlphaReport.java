@@ -324,7 +324,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                         "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment"
                                 + " gives a power law for large degrees only, so large samples reject it from a small"
                                 + " x_min up.",
-                        "Quote the median α with its spread, within which the middle half of the overlays lie. There is none for fewer than "
+                        "Quote the median α with its spread, within which half of the overlays lie. There is none for fewer than "
                                 + MedianAlpha.PEERS_MIN
                                 + " peers, or for degrees without a tail. Do not quote the pooled α of small overlays: it changes with the number of seeds.",
                         "The usual fit treats degrees as continuous, so its α may be too high or too low; it is shown for comparison with programs that use it.",

@@ -5,6 +5,7 @@ import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Summary;
 import dsim.reports.stats.Tally;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ import java.util.Optional;
  * The median of the discrete fits of single overlays. It settles with more seeds, unlike one fit of all their degrees together: with many
  * small overlays, that fit moves x<sub>min</sub> into the cut-off near N, and its α grows.
  *
- * @param spread the distance to the farther quartile, so that the middle half of the fits lies within it; empty for a single overlay
+ * @param spread the median absolute deviation: half of the fits lie within it, and it never reaches below the smallest fit. Empty for a single overlay
  */
 record MedianAlpha(double median, Optional<Double> spread) {
 
@@ -28,14 +29,16 @@ record MedianAlpha(double median, Optional<Double> spread) {
         if (2 * alphas.length <= overlays.size()) {
             return Optional.empty();
         }
-        Summary fits = Summary.of(alphas);
-        double spread = Math.max(fits.median() - fits.quantile(0.25), fits.quantile(0.75) - fits.median());
-        return Optional.of(new MedianAlpha(fits.median(), alphas.length > 1 ? Optional.of(spread) : Optional.empty()));
+        double median = Summary.of(alphas).median();
+        double spread = Summary.of(Arrays.stream(alphas)
+                        .map(alpha -> Math.abs(alpha - median))
+                        .toArray())
+                .median();
+        return Optional.of(new MedianAlpha(median, alphas.length > 1 ? Optional.of(spread) : Optional.empty()));
     }
 
-    /** The lower end of the spread. No power law has an exponent below 1. */
     double low() {
-        return Math.max(1, median - spread.orElse(0.0));
+        return median - spread.orElse(0.0);
     }
 
     double high() {
