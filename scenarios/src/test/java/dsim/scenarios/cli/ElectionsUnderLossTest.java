@@ -165,10 +165,14 @@ class ElectionsUnderLossTest {
         }
     }
 
-    @Test
-    void namesARunThatFailsOnlyBecauseOfTheLoss() {
-        String command =
-                json("--loss 20% --sizes 4 --seeds 1..10").get("next").get(0).asString();
+    @ParameterizedTest
+    @CsvSource({"0, bully", "1, ring", "2, chang-roberts"})
+    void namesARunThatFailsOnlyBecauseOfTheLoss(int position, String algorithm) {
+        String command = json("--loss 0%,20% --sizes 4 --seeds 1..10")
+                .get("next")
+                .get(position)
+                .asString();
+        assertTrue(command.contains("run=" + algorithm), command);
         List<String> words = Pattern.compile("'[^']*'|\\S+")
                 .matcher(command)
                 .results()

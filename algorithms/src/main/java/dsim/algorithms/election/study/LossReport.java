@@ -79,7 +79,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 Facts.of("", "", new Facts.Fact("starter", "", starterWord())),
                 notes(),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
-        if (results.size() > ROWS_BESIDE_COMMAND) {
+        if (!hasRoomForCommand()) {
             sections.add(new Hint.NextOnlyInDetails());
         }
         return new Document(
@@ -90,6 +90,19 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 sections.build(),
                 Optional.of(data()),
                 ImmutableList.of());
+    }
+
+    private boolean hasRoomForCommand() {
+        return results.size() <= ROWS_BESIDE_COMMAND;
+    }
+
+    /** The failed runs to offer: the first of each algorithm, or a single run if the short answer shows it. */
+    Stream<LossTrial.Run> failedRuns() {
+        return Multimaps.index(results, LossResult::name).asMap().values().stream()
+                .flatMap(ofAlgorithm -> ofAlgorithm.stream()
+                        .flatMap(result -> result.failed().stream())
+                        .limit(1))
+                .limit(hasRoomForCommand() ? 1 : results.size());
     }
 
     private static List<ImmutableList<String>> conclusionsByLoss(List<LossResult> ofSize) {
@@ -198,7 +211,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 .with(Column.numbers("", "time agreed", "%"), result -> cell(result.timeAgreed(), LossReport::percent))
                 .numbers(
                         "",
-                        "messages",
+                        "all sent",
                         result -> count(result.totalMessages().estimate().mean()))
                 .build();
     }
@@ -330,6 +343,6 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                                 + WHOLE_RUN + " have passed, because a lost probe can end the agreement.",
                         "Every message counts when it is sent, even if it is lost or goes to the crashed leader. Unlike in the textbooks, acknowledgements (ACKs), probes and their answers count too.",
                         "The messages are the mean of all runs. The time to agreement is the median of the runs that have agreed.",
-                        "Parentheses contain 95 % intervals. A mean has none if all runs have the same value. If it says 'few runs', add seeds with --seeds."));
+                        "Parentheses contain 95 % intervals. A number of messages has none if it is the same in all runs. A share always has one, because another seed might fail. If it says 'few runs', add seeds with --seeds."));
     }
 }

@@ -56,11 +56,9 @@ record LossStudy(
                                 .filter(run -> finished.contains(run.seed()))
                                 .toList()))
                 .collect(ImmutableList.toImmutableList());
-        return new LossReport(results, starter, finished.size(), finished.size() == seeds.size())
-                .document()
-                .withNext(results.stream()
-                        .flatMap(result -> result.failed().stream())
-                        .limit(1)
+        LossReport report = new LossReport(results, starter, finished.size(), finished.size() == seeds.size());
+        return report.document()
+                .withNext(report.failedRuns()
                         .map(run -> ((Invocation) trials).command(run.arguments()))
                         .toList());
     }
