@@ -166,7 +166,7 @@ public record PowerLawStudy(
     }
 
     /**
-     * Completes the study of a fit, on the calling thread.
+     * Completes the study of a fit, on the calling thread. Internal: may change in any release.
      *
      * @throws IllegalArgumentException if a comparison does not converge
      */
