@@ -10,7 +10,7 @@ const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
 
 /**
  * The steps of a run are its narration. If the narration mentions no message, the lost messages are added. So are the sent messages,
- * unless they are records of an algorithm that chooses its own news. Without any narration, the news or the nodes' reports take its
+ * unless the algorithm chooses its own news. Without any narration, the news or the nodes' reports take its
  * place. Chapters follow where the steps run out.
  */
 function findSteps(run) {
@@ -18,7 +18,7 @@ function findSteps(run) {
   const told = scene.steps.map(([at, event, text], number) => ({at, event, number, text: text || run.sentences.get(event)}));
   const changes = new Set(run.changes), own = told.filter(({event}) => event >= 0 && !changes.has(event));
   const isUntold = event => run.kind[event] === run.DROP
-      || run.kind[event] === run.SEND && (!scene.hasNews || own.length && !isRecord(run, event))
+      || run.kind[event] === run.SEND && (!scene.hasNews || scene.hasPrograms)
       || !own.length && !scene.hasNews && isTold(run, event);
   const untold = [];
   let end = scene.hasMoreSteps ? told.at(-1).at : Infinity;

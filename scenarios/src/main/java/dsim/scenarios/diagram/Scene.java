@@ -48,11 +48,13 @@ final class Scene {
     private final SpaceTimeRecorder recorded;
     private final Optional<Long> onsetNanos;
     private final NodeNames names;
+    private final boolean hasPrograms;
 
     Scene(SpaceTimeRecorder recorded, RunResult result, NodeNames names) {
         this.recorded = recorded;
         this.onsetNanos = recorded.onset.of(result);
         this.names = names;
+        this.hasPrograms = result.scenario().hasPrograms();
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
         this.cuts = Cut.of(result);
@@ -171,6 +173,7 @@ final class Scene {
                 .put("stops", ImmutableList.copyOf(captions.important.keySet()))
                 .put("trail", recorded.trail.stream().map(this::json).toList())
                 .put("onset", onsetNanos)
+                .put("hasPrograms", hasPrograms)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
                 .put("steps", recorded.appearances.steps.json())
                 .put("hasMoreSteps", recorded.appearances.steps.isFull())
