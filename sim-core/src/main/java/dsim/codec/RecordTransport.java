@@ -103,6 +103,7 @@ public final class RecordTransport<M> implements Transport<M> {
     /**
      * This transport with the protocol id of an earlier version of the messages. If you have only added {@link Appended} types since that
      * version, its programs and recordings are then still understood. The error about a frame with another id shows that id.
+     * Internal: may change in any release.
      */
     public RecordTransport<M> withProtocolId(int id) {
         return new RecordTransport<>(messages, kind, limit, OptionalInt.of(id));

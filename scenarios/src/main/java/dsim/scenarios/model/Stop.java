@@ -22,4 +22,10 @@ public record Stop(Optional<Duration> at, long maxEvents, Optional<Duration> lat
     public Stop(Optional<Duration> at, long maxEvents) {
         this(at, maxEvents, Optional.empty());
     }
+
+    /** Whether the run ends before the end of its plan. Internal: may change in any release. */
+    @Override
+    public boolean isCut() {
+        return isCut;
+    }
 }
