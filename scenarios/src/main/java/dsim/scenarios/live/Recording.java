@@ -79,7 +79,7 @@ public record Recording(
                 origin,
                 new LivePlan(
                         JsonReader.text(object, "scenario"),
-                        origin.liveDefinition(JsonReader.text(object, "definition")),
+                        origin.definition(JsonReader.text(object, "definition")),
                         ImmutableMap.of(),
                         Objects.equals(object.get(AS_PLANNED), true),
                         Objects.equals(object.get(WITH_NETWORK), true)),

@@ -107,14 +107,10 @@ public record Origin(
     /** The definition of a scenario in a file of this origin, as the current format has it. */
     public String definition(String stored) {
         String definition = DefinitionMigration.from(format, stored);
+        if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
+            definition = DefinitionMigration.withSharedChordValues(definition);
+        }
         return predatesTcpTimeout() ? DefinitionMigration.withEarlierTcpTimeout(definition) : definition;
-    }
-
-    /** Like {@link #definition}, for a live recording, whose replay has to send the same bytes. */
-    public String liveDefinition(String stored) {
-        return revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY
-                ? DefinitionMigration.withKeylessChordRemovals(definition(stored))
-                : definition(stored);
     }
 
     /** Whether the file is of a release in which scenarios could not say when connections give up. */

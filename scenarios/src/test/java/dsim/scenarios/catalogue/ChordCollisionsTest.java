@@ -16,6 +16,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.stored.migration.DefinitionMigration;
 import dsim.scenarios.testkit.Shell;
 import dsim.testkit.SeededTest;
 import java.nio.file.Path;
@@ -101,7 +102,18 @@ class ChordCollisionsTest {
                         Path.of("src/test/resources/chord-removal")
                                 .toAbsolutePath()
                                 .toString())
-                .assertSays(ExitCode.OK, "revision 5");
+                .assertSays(ExitCode.OK, "identical");
+    }
+
+    @Test
+    void aStoredRingSharesValuesUnlessItHasAnotherBug() {
+        String group = "    run: chord\n    params:\n      bits: 3\n      ids: none\n%s    up: unlimited\n";
+        String sharing = group.formatted("      bug: shared-value\n");
+        String exercise = group.formatted("      bug: unchecked-pointer\n");
+
+        assertEquals(sharing, DefinitionMigration.withSharedChordValues(group.formatted("      bug: none\n")));
+        assertEquals(sharing, DefinitionMigration.withSharedChordValues(group.formatted("")));
+        assertEquals(exercise, DefinitionMigration.withSharedChordValues(exercise));
     }
 
     @Test

@@ -77,12 +77,12 @@ class StoredRecordingsTest {
     /** In these recordings, four keys with the same identifier have overwritten each other. */
     @ParameterizedTest
     @ValueSource(strings = {"0.8.0", "0.9.0"})
-    void nameTheCorrectionIfChordHadLostValues(String release) {
+    void replayEvenIfChordHadLostValues(String release) {
         Shell.in(directory)
                 .run(
                         "replay",
                         RELEASES.resolve(release + "/files/chord-colliding-keys.rec")
                                 .toString())
-                .assertSays(ExitCode.DIVERGED, "chord, revision 4");
+                .assertSays(ExitCode.OK, "identical: ");
     }
 }

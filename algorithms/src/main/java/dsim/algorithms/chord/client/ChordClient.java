@@ -163,7 +163,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
 
     private void perform(Attempt attempt) {
         if (format.isOfCourse()) {
-            new ClientRequests(format, calls, self, this::search)
+            new ClientRequests(format.space(), calls, self, this::search)
                     .perform(attempt.action(), answer -> onAnswer(attempt, answer));
         } else {
             calls.ask(

@@ -3,6 +3,7 @@ package dsim.algorithms.chord.node;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
+import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.wire.WireFormat;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -63,8 +64,8 @@ public record ChordConfig(
         NONE,
         /** A closer successor is adopted without asking whether it is alive. */
         UNCHECKED_POINTER,
-        /** A removal names only the identifier of its key, and so may remove another key. */
-        KEYLESS_REMOVAL
+        /** Keys with the same identifier share one value. Runs that releases up to 0.9.0 have stored are replayed with this bug. */
+        SHARED_VALUE
     }
 
     public enum Beginning {
@@ -109,6 +110,11 @@ public record ChordConfig(
     /** Whether nodes follow {@link Rules#CLASSROOM}. Published nodes of the course do. */
     public boolean isClassroom() {
         return rules == Rules.CLASSROOM || format.isOfCourse();
+    }
+
+    /** Whether nodes tell apart keys with the same identifier. Whole digests do not collide, and the course's messages contain no keys. */
+    boolean separatesKeys() {
+        return bug != Bug.SHARED_VALUE && !format.isOfCourse() && format.space().bits() < IdSpace.LARGEST.bits();
     }
 
     /** The place of a key on the ring. */

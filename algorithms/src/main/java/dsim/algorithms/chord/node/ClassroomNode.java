@@ -83,7 +83,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
                 config.format().isOfCourse(),
                 (request, onAnswer, onSilence) -> onRequest(request.body(), onAnswer, onSilence));
         this.self = self;
-        this.entries = new Entries(self, config.format(), context);
+        this.entries = new Entries(self, config, context);
         this.fingers = new Peer[space.bits()];
         Arrays.fill(fingers, self);
         this.predecessor = self;

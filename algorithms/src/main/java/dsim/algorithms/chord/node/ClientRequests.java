@@ -2,7 +2,6 @@ package dsim.algorithms.chord.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithms.chord.node.ChordConfig.Bug;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Fetched;
@@ -10,7 +9,6 @@ import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
-import dsim.algorithms.chord.wire.WireFormat;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Optional;
@@ -27,7 +25,6 @@ public final class ClientRequests {
 
     private final IdSpace space;
     private final boolean separatesKeys;
-    private final boolean removesByKey;
     private final Calls calls;
     private final Peer self;
     private final Lookup lookup;
@@ -40,25 +37,24 @@ public final class ClientRequests {
      *
      * @param self sends the requests to owners
      */
-    public ClientRequests(WireFormat format, Calls calls, Peer self, Lookup lookup) {
-        this(format, calls, self, lookup, key -> Optional.empty(), Bug.NONE);
+    public ClientRequests(IdSpace space, Calls calls, Peer self, Lookup lookup) {
+        this(space, calls, self, lookup, key -> Optional.empty(), false);
     }
 
     ClientRequests(ChordConfig config, Calls calls, Peer self, Lookup lookup) {
-        this(config.format(), calls, self, lookup, config.placement()::idOf, config.bug());
+        this(config.format().space(), calls, self, lookup, config.placement()::idOf, config.separatesKeys());
     }
 
     private ClientRequests(
-            WireFormat format,
+            IdSpace space,
             Calls calls,
             Peer self,
             Lookup lookup,
             Function<String, Optional<BigInteger>> givenId,
-            Bug bug) {
-        this.removesByKey = format.separatesKeys() && bug != Bug.KEYLESS_REMOVAL;
+            boolean separatesKeys) {
         this.givenId = givenId;
-        this.space = format.space();
-        this.separatesKeys = format.separatesKeys();
+        this.space = space;
+        this.separatesKeys = separatesKeys;
         this.calls = calls;
         this.self = self;
         this.lookup = lookup;
@@ -85,7 +81,7 @@ public final class ClientRequests {
                     id,
                     found -> ask(
                             found,
-                            removesByKey ? new Body.DeleteKey(id, remove.key()) : new Body.Delete(id),
+                            separatesKeys ? new Body.DeleteKey(id, remove.key()) : new Body.Delete(id),
                             onAnswer));
         } else if (action instanceof Action.Lookup wanted) {
             lookup.search(

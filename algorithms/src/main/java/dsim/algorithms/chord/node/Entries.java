@@ -6,7 +6,6 @@ import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
 import dsim.algorithms.chord.protocol.ChordObservation.Stored;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.Peer;
-import dsim.algorithms.chord.wire.WireFormat;
 import java.math.BigInteger;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
 /** The entries of a member, in the order of their identifiers. Keys with the same identifier each keep their own entry. */
 final class Entries {
 
-    /** The place of an entry. Its key is empty if the ring does not {@linkplain WireFormat#separatesKeys separate keys}. */
+    /** The place of an entry. Its key is empty if the ring does not {@linkplain ChordConfig#separatesKeys separate keys}. */
     record Slot(BigInteger id, String key) implements Comparable<Slot> {
         @Override
         public int compareTo(Slot other) {
@@ -30,9 +29,9 @@ final class Entries {
     private final boolean separatesKeys;
     private final Context<?, ?> context;
 
-    Entries(Peer self, WireFormat format, Context<?, ?> context) {
+    Entries(Peer self, ChordConfig config, Context<?, ?> context) {
         this.self = self;
-        this.separatesKeys = format.separatesKeys();
+        this.separatesKeys = config.separatesKeys();
         this.context = context;
     }
 

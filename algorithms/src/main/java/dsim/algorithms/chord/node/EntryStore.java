@@ -10,7 +10,6 @@ import dsim.algorithms.chord.protocol.ChordMessage.Body.Store;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
-import dsim.algorithms.chord.wire.WireFormat;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -45,11 +44,11 @@ final class EntryStore {
     /** The members that have copies of all own entries. */
     private ImmutableList<Peer> holders = ImmutableList.of();
 
-    EntryStore(Peer self, WireFormat format, int replicas, Context<ChordMessage, Timer> context, Calls calls) {
+    EntryStore(Peer self, ChordConfig config, Context<ChordMessage, Timer> context, Calls calls) {
         this.self = self;
-        this.space = format.space();
-        this.entries = new Entries(self, format, context);
-        this.replicas = replicas;
+        this.space = config.format().space();
+        this.entries = new Entries(self, config, context);
+        this.replicas = config.replicas();
         this.context = context;
         this.calls = calls;
     }

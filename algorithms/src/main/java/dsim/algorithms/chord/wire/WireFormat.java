@@ -51,11 +51,6 @@ public record WireFormat(
         return dialect != Dialect.DSIM;
     }
 
-    /** Whether nodes tell apart keys with the same identifier. Whole digests do not collide, and the course's messages contain no keys. */
-    public boolean separatesKeys() {
-        return !isOfCourse() && space().bits() < IdSpace.LARGEST.bits();
-    }
-
     /** Warns that the course's dialect mixes up keys, and names two of the given keys that collide. Empty in dsim's own dialect. */
     public String collisionWarning(Collection<String> keys) {
         if (!isOfCourse()) {

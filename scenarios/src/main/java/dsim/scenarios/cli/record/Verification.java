@@ -87,17 +87,7 @@ public record Verification(RecordedRun run, Replay replay) {
 
     private Optional<String> changedLog() {
         return replay.logDifference()
-                .filter(any -> !hasExtendedMessages())
                 .map(difference -> "line " + difference.upTo() + " of " + RecordFolder.EVENTS + " differs");
-    }
-
-    /** Whether a declared correction has changed the size of this run's messages, and so their text in the log, but not the digest. */
-    private boolean hasExtendedMessages() {
-        Results now = Results.of(replay.again());
-        return run.corrections().stream()
-                .filter(correction -> correction.revision().results().contains("messages.bytes"))
-                .anyMatch(correction ->
-                        !run.stored().results().explainedIn(now, correction).isEmpty());
     }
 
     private static String different(String field) {

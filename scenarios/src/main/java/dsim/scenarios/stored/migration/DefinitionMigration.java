@@ -21,6 +21,10 @@ public final class DefinitionMigration {
     /** The section {@code chaos} of a release up to 0.7.0. */
     private static final Pattern CHAOS_WITHOUT_EDITION = Pattern.compile("(?m)^chaos:$(?!(?:\\n .*)*\\n  edition:)");
 
+    /** The parameters of a Chord group with a given number of bits. They end with {@code bug: none}, or predate that parameter. */
+    private static final Pattern CHORD_WITHOUT_BUG = Pattern.compile(
+            "(?m)^( {4}run: chord\n(?: {4}.*\n)*? {6}bits: \\d+\n(?: {6}(?!bug:).*\n)*)(?: {6}bug: none\n|(?! {6}))");
+
     private DefinitionMigration() {}
 
     /** The definition that means now what the stored one meant in its format. */
@@ -43,11 +47,9 @@ public final class DefinitionMigration {
         return PROGRAM.matcher(stored).find() ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp-timeout: 15s");
     }
 
-    /** Lets Chord nodes with a given number of bits remove values by identifier, as they did up to release 0.9.0. */
-    public static String withKeylessChordRemovals(String stored) {
-        return stored.replaceAll(
-                "(?m)^(    run: chord\n(?:    .*\n)*?      bits: \\d+\n(?:      .*\n)*?      bug: )none$",
-                "$1keyless-removal");
+    /** Lets keys with the same identifier share one value in a Chord ring with a given number of bits, as they did up to release 0.9.0. */
+    public static String withSharedChordValues(String stored) {
+        return CHORD_WITHOUT_BUG.matcher(stored).replaceAll("$1      bug: shared-value\n");
     }
 
     /** Whether a definition names its model of TCP. Definitions from releases up to 0.3.0 name no model, and mean the simple model. */
