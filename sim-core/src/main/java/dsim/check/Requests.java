@@ -142,9 +142,18 @@ public final class Requests implements TraceSink {
         return Condition.reading(
                         this,
                         any -> !all.isEmpty() && outcomes.count(Outcome.DONE) == all.size(),
-                        Requests::summary,
+                        Requests::explanation,
                         any -> notDone().stream().findFirst().map(ClientRequest::node))
                 .judging("request", all::size);
+    }
+
+    private String explanation() {
+        return summary()
+                + notDone().stream()
+                        .findFirst()
+                        .map(first -> "; a request at " + first.node().host() + " is " + first.outcome() + " ("
+                                + first.reason() + ")")
+                        .orElse("");
     }
 
     /** Returns the counts of the outcomes as text, such as {@code 2 done, 0 refused, 1 unanswered}. */

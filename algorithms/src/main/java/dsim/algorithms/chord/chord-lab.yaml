@@ -14,12 +14,12 @@ nodes:
     count: 16
     start: {every: 3s}
     # With few successors, a lookup needs the fingers. The timeout lets TCP repeat a lost segment several times.
-    params: {transport: stream, bits: 8, identifiers: random, successors: 2, answer-within: 10s}
+    params: {transport: stream, bits: 8, identifiers: random, successors: 2, answer-within: 10s, stabilise-every: 1s..3s}
 
 workload:
   - {at: 12s, do: put, node: n1, key: apple, value: red}
   - {at: 90s, do: put, node: n2, else: n1, key: lime, value: green}
-  - {at: 100s, do: get, node: n9, else: n2, key: apple}
+  - {at: 100s, do: get, node: n9, else: n1, key: apple}
   - {at: 101s, do: get, node: n6, else: n1, key: lime}
 
 expect:

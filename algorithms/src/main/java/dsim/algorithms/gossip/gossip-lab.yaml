@@ -19,7 +19,7 @@ nodes:
     params: {dialect: degrees, answer-within: 10s, gossip-after: 15s}
 
 faults:
-  - {at: 70s, crash: peer3}
+  - {at: 85s, crash: peer3}   # well after its last message, which could otherwise be lost with it
 
 expect:
   - {always: no-duplicate-delivery}

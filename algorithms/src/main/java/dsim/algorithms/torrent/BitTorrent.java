@@ -169,6 +169,11 @@ public final class BitTorrent implements AlgorithmProvider {
                         "all " + nodes + " have received the file. The check is vacuous if no node needs the file",
                         run -> distribution.apply(run).isComplete())
                 .check(
+                        "running-" + nodes + "-complete",
+                        "the file has reached at least one of the " + nodes
+                                + ", and all that have not crashed. The check is vacuous if no node needs the file",
+                        run -> distribution.apply(run).isCompleteWhereRunning())
+                .check(
                         nodes + "-within-bandwidth",
                         "none of the " + nodes
                                 + " has the file earlier than the bandwidths allow."

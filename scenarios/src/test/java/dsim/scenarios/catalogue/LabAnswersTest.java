@@ -119,6 +119,39 @@ class LabAnswersTest {
     }
 
     @Test
+    void chordSaysWhyARequestWasRefused() {
+        String answer = run(1, "chord-lab", "nodes.n.count=3", "faults=[{at: 70s, crash: n2}]")
+                .get("answer")
+                .toString();
+
+        assertTrue(answer.contains("n2 is refused (the node is down)"), answer);
+    }
+
+    @Test
+    void gossipSaysThatAMessageWasLostWithItsSender() {
+        String answer = run(
+                        1,
+                        "gossip-lab",
+                        "nodes.peer.count=3",
+                        "faults=[{at: 20s, loss: {between: [peer3, all], p: 100%}}, {at: 30s, crash: peer3}]")
+                .get("answer")
+                .toString();
+
+        assertTrue(answer.contains("0 of 2 peers, and peer3 has crashed"), answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"peer1, 0", "client1, 0", "peer, 1", "client, 1", "seed, 1", "server, 1"})
+    void theFileHasToReachOnlyTheRunningDownloaders(String crashed, int exitCode) {
+        run(
+                exitCode,
+                "torrent-server-against-peers",
+                "nodes.peer.count=2",
+                "nodes.client.count=2",
+                "faults=[{at: 1s, crash: " + crashed + "}]");
+    }
+
+    @Test
     void tcpAnswersBothClientsDespiteTheLoss() {
         JsonNode report = run(
                 ExitCode.OK,

@@ -175,15 +175,14 @@ final class LabGoals implements TraceSink {
                 uncorrected);
     }
 
-    /** Every node that lacked the file has received it. */
+    /** Every running node that lacked the file has received it. */
     Goal distribution() {
-        long downloaders = all(TransferObservation.Joined.class).stream()
-                .filter(node -> node.missing() > 0)
-                .count();
+        List<String> downloaders =
+                running.stream().filter(node -> node.matches("(peer|client).*")).toList();
         long clients = nodesWith(TransferObservation.Completed.class).stream()
                 .filter(node -> node.startsWith("client"))
                 .count();
         return new Goal(
-                nodesWith(TransferObservation.Completed.class).size() == downloaders, List.of(clients + " of "));
+                nodesWith(TransferObservation.Completed.class).containsAll(downloaders), List.of(clients + " of "));
     }
 }

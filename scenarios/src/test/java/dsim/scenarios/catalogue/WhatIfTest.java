@@ -51,8 +51,8 @@ class WhatIfTest {
             new Lab("chord-lab", LabGoals::chord, "n", 3, "20s", "70s", 2),
             new Lab("bitcoin-lab", LabGoals::bitcoin, "client", 1, "100ms", "1s", 2),
             new Lab("gossip-lab", LabGoals::gossip, "peer", 3, "10s", "50s", 2),
-            new Lab("cristian-lab", LabGoals::clocks, "phone", 1, "1ms", "5s", 3),
-            new Lab("berkeley-lab", LabGoals::clocks, "kmc", 1, "1s", "10s", 3),
+            new Lab("cristian-lab", LabGoals::clocks, "phone", 0, "1ms", "5s", 3),
+            new Lab("berkeley-lab", LabGoals::clocks, "kmc", 0, "1s", "10s", 3),
             new Lab("ring-process-five-starts", LabGoals::election, "p", 3, "500ms", "1065ms", 3),
             new Lab("torrent-server-against-peers", LabGoals::distribution, "peer", 3, "1s", "60s", 1));
 
@@ -77,18 +77,22 @@ class WhatIfTest {
         List<String> changes = new ArrayList<>(List.of("network.loss=1%", "network.loss=10%", "network.loss=100%"));
         for (Group group : written.groups()) {
             if (group.name().equals(lab.group)) {
-                IntStream.of(lab.fewer, 3 * group.size())
-                        .forEach(count -> changes.add("nodes." + lab.group + ".count=" + count));
+                changes.add("nodes." + lab.group + ".count=" + 3 * group.size());
+                if (lab.fewer < group.size()) {
+                    changes.add("nodes." + lab.group + (lab.fewer == 0 ? "=" : ".count=" + lab.fewer));
+                }
             }
-            Stream.of(lab.early, lab.late)
-                    .forEach(time -> changes.add("faults=[{at: %s, crash: %s}]"
-                            .formatted(time, group.addresses().get(0).host())));
+            changes.add(crash(lab.early, group.addresses().get(0).host()));
+            changes.add(crash(lab.late, group.addresses().get(group.size() / 2).host()));
         }
         if (lab.scenario.matches("(ring|gcd-birthday).*")) { // p5 starts the election, and student5 joins last
-            Stream.of("900ms", lab.late)
-                    .forEach(time -> changes.add("faults=[{at: %s, crash: %s5}]".formatted(time, lab.group)));
+            Stream.of("900ms", lab.late).forEach(time -> changes.add(crash(time, lab.group + 5)));
         }
-        return changes;
+        return changes.stream().distinct().toList();
+    }
+
+    private static String crash(String time, String node) {
+        return "faults=[{at: %s, crash: %s}]".formatted(time, node);
     }
 
     private static Scenario read(String name, Overrides overrides) {

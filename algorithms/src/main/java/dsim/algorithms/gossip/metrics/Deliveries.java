@@ -167,6 +167,11 @@ final class Deliveries implements TraceSink {
         return memberCount > 0;
     }
 
+    /** Whether a peer that has originated a message is no longer a member. */
+    boolean hasLeft(Address origin) {
+        return members.get(numberOf(origin)).isEmpty();
+    }
+
     /** All messages in the order of their origination. */
     List<Message> messages() {
         return messages;

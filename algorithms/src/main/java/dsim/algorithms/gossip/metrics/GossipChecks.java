@@ -70,12 +70,20 @@ final class GossipChecks {
             return firstIncomplete()
                     .map(each -> "the message " + each.id + " has reached " + each.reached + " of " + each.audience
                             + " peers"
-                            + deliveries
-                                    .waitingFor(each)
-                                    .map(peer -> ", but not " + peer.host())
-                                    .orElse(""))
+                            + gap(each))
                     .orElseGet(() -> Numbers.counted(deliveries.messages().size(), "message")
                             + " reached every peer that had joined");
+        }
+
+        private String gap(Deliveries.Message message) {
+            Address origin = message.origination.node();
+            if (message.reached == 0 && deliveries.hasLeft(origin)) {
+                return ", and " + origin.host() + " has crashed";
+            }
+            return deliveries
+                    .waitingFor(message)
+                    .map(peer -> ", but not " + peer.host())
+                    .orElse("");
         }
 
         @Override

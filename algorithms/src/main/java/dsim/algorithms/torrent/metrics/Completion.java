@@ -8,6 +8,7 @@ import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +24,11 @@ final class Completion implements Condition {
     private final ImmutableList<Address> sources;
     private final Set<Address> down = new HashSet<>();
 
-    Completion(List<Address> sources, List<Address> downloaders) {
+    /** If false, a crashed node need not have the file, provided that some other node has received it. */
+    private final boolean waitsForCrashed;
+
+    Completion(List<Address> sources, List<Address> downloaders, boolean waitsForCrashed) {
+        this.waitsForCrashed = waitsForCrashed;
         this.sources = ImmutableList.copyOf(sources);
         this.waiting = new LinkedHashSet<>(downloaders);
         this.nodes = waiting.size();
@@ -45,13 +50,19 @@ final class Completion implements Condition {
 
     @Override
     public boolean holds() {
-        return waiting.isEmpty();
+        if (waitsForCrashed || waiting.size() == nodes) {
+            return waiting.isEmpty();
+        }
+        return down.containsAll(waiting);
     }
 
     @Override
     public String explanation() {
         return nodes - waiting.size() + " of " + nodes + " nodes have the file"
-                + (waiting.isEmpty() ? "" : ", but " + lack(waiting.iterator().next()));
+                + waiting.stream()
+                        .min(Comparator.comparing(down::contains))
+                        .map(node -> ", but " + lack(node))
+                        .orElse("");
     }
 
     private String lack(Address node) {

@@ -131,7 +131,12 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
 
     /** Whether every node that needs the file has received it. */
     public Condition isComplete() {
-        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()));
+        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), true);
+    }
+
+    /** Whether the file has reached some node, and all other nodes that need it and have not crashed. */
+    public Condition isCompleteWhereRunning() {
+        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), false);
     }
 
     private List<Address> nodes(Predicate<Party> which) {
