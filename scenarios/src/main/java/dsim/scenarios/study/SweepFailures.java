@@ -49,12 +49,25 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
                         ? List.of(each(failures, ""), grouped(failures))
                         : List.of(each(failures, isShown ? "Runs that did not pass" : "")));
         warnings(runs).ifPresent(sections::add);
-        failures.stream()
-                .filter(run -> run.summary().isDecidedByPlan())
-                .min(Comparator.comparing(run -> run.summary().countsAs()))
+        worstPlan(runs)
                 .ifPresent(run -> sections.add(
                         PlanAlone.field(run.summary().withoutRandomFaults().get(0), replay(run))));
         return sections;
+    }
+
+    /** The first run that has failed only without its random faults, or else the first run that was vacuous without them. */
+    private static Optional<Run> worstPlan(List<Run> runs) {
+        return runs.stream()
+                .filter(run -> run.summary().isDecidedByPlan())
+                .min(Comparator.comparing(run -> run.summary().countsAs()));
+    }
+
+    /** The command that repeats a plan without its random faults, if that plan has the verdict of the whole sweep. */
+    ImmutableList<Command> next(List<Run> runs, Status outcome) {
+        return worstPlan(runs)
+                .filter(run -> run.summary().outcome() == outcome)
+                .map(run -> ImmutableList.of(replay(run)))
+                .orElse(ImmutableList.of());
     }
 
     /** The most frequent warnings of the runs; empty if there are none. */

@@ -211,7 +211,8 @@ public final class SweepReport {
         if (result.runs().size() > 1 && result.runs().get(0).size() > 1) {
             sections.add(differences());
         }
-        sections.addAll(new SweepFailures(result.plan(), command).sections(runs(), result.outcome()))
+        SweepFailures failures = new SweepFailures(result.plan(), command);
+        sections.addAll(failures.sections(runs(), result.outcome()))
                 .add(statistics(), DeprecatedFields.of(points, shown));
         shown.stream().skip(1).forEach(metric -> sections.addAll(charts.of(metric, unit(metric))));
         if (isChanged()) {
@@ -224,7 +225,12 @@ public final class SweepReport {
             sections.addAll(IgnoredSettings.sections(ignored)).add(IgnoredSettings.answer(ignored));
         }
         return new Document(
-                title(), result.outcome(), summary(), sections.build(), Optional.of(data()), ImmutableList.of());
+                title(),
+                result.outcome(),
+                summary(),
+                sections.build(),
+                Optional.of(data()),
+                failures.next(runs(), result.outcome()));
     }
 
     /** The first metric in words, the means of the first few, and the first run that did not pass or else the warnings. */

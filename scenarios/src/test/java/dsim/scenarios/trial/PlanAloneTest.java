@@ -67,6 +67,14 @@ class PlanAloneTest {
     }
 
     @Test
+    void aSweepSuggestsTheRunOfTheFailedPlan() throws BrokenRecordException {
+        Map<?, ?> report = json(1, "sweep s.yaml --seeds 1..2");
+        Map<?, ?> plan = (Map<?, ?>) Objects.requireNonNull(report.get("withoutRandomFaults"));
+
+        assertEquals(List.of(JsonReader.text(plan, "replay")), report.get("next"));
+    }
+
+    @Test
     void countsAFailureOfThePlanAsAFailingSeed() throws BrokenRecordException {
         Map<?, ?> report = json(1, "hunt s.yaml --seeds 1..3");
 
