@@ -17,7 +17,11 @@ public record Judged(long count, String noun, ImmutableList<Address> leftOut, Do
 
     private static final int NAMES_MAX = 3;
 
-    /** The reasons for a vacuous verdict that decide how its run counts among many. Later releases may add reasons. */
+    /**
+     * The reasons for a vacuous verdict that decide how its run counts among many.
+     *
+     * <p>Internal: may change in any release.
+     */
     public enum Doubt {
         NONE,
         /** The nodes have missed a deadline that random faults had moved into a planned fault, but have recovered later. */

@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -23,19 +24,25 @@ final class InternalNames {
     private InternalNames() {}
 
     static boolean contain(Class<?> type) {
-        return declares(type, "(class|interface|enum|record) " + type.getSimpleName() + "\\b");
+        return declares(type, "(class|interface|enum|record) " + Pattern.quote(type.getSimpleName()) + "\\b");
     }
 
-    /** Overloads are told apart by the names of their parameters' types. */
+    /** A member whose signature names an internal type is internal too. Overloads are told apart by the names of their parameters' types. */
     static boolean contain(Member member) {
+        if (member instanceof Executable code
+                && Stream.of(code.getParameterTypes()).anyMatch(InternalNames::contain)) {
+            return true;
+        }
         if (!(member instanceof Method method)) {
             return false;
         }
         List<String> parameters = Stream.of(method.getParameterTypes())
                 .map(type -> "[^,]*\\b" + type.getSimpleName().replace("[]", "") + "\\b(<.*>)?[^,]*")
                 .toList();
-        return declares(
-                method.getDeclaringClass(), " " + method.getName() + "\\(" + String.join(",", parameters) + "\\)");
+        return contain(method.getReturnType())
+                || declares(
+                        method.getDeclaringClass(),
+                        " " + method.getName() + "\\(" + String.join(",", parameters) + "\\)");
     }
 
     private static boolean declares(Class<?> type, String expression) {
