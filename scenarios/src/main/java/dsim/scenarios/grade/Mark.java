@@ -85,13 +85,11 @@ public record Mark(
         NOT_STARTED(Result.OPEN, "did not start"),
         ENDLESS(Result.FAILED, "endless loop"),
         FAILED_CHECK(Result.FAILED, "failed check"),
-
         NO_RESULT(Result.OPEN, "no result"),
         TEACHERS_PROGRAM(Result.OPEN, "the teacher's program failed"),
         OTHER_WORDING(Result.OPEN, "other wording or no output"),
         LEFT_OPEN(Result.OPEN, "the checker cannot tell"),
         UNTESTED(Result.OPEN, "nothing tested"),
-
         VARIED(Result.OPEN, "only with a variation");
 
         private final Result result;

@@ -68,8 +68,8 @@ record Score(ImmutableList<Duty> duties) {
     }
 
     private static Duty inAllRuns(Duty duty, Mark mark) {
-        Function<GradedRun, RunOutcome> outcome = run -> RunOutcome.of(
-                inRun(duty, run, mark).status(), run.summary().faults().isBadLuck());
+        Function<GradedRun, RunOutcome> outcome = run ->
+                RunOutcome.of(inRun(duty, run, mark).status(), run.summary().isBadLuck());
         ListMultimap<RunOutcome, Duty> results = LinkedListMultimap.create();
         for (GradedRun run : mark.runs()) {
             results.put(outcome.apply(run), inRun(duty, run, mark));

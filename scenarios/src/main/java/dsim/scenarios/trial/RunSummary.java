@@ -88,7 +88,12 @@ public record RunSummary(
 
     @Override
     public RunOutcome countsAs() {
-        return RunOutcome.of(outcome, faults.isBadLuck() && !isDecidedByPlan());
+        return RunOutcome.of(outcome, isBadLuck());
+    }
+
+    /** Whether the random faults are to blame if a check is vacuous. They are not if the plan alone is vacuous too. */
+    public boolean isBadLuck() {
+        return faults.isBadLuck() && !(isDecidedByPlan() && outcome == Status.VACUOUS);
     }
 
     /** Whether it takes a run without the random faults to see the outcome. */
