@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,11 @@ public final class Eventually implements Expectation {
 
     /** The time of the last trigger before {@link #fromNanos}; negative if there was none. */
     private long earlyTriggerNanos = -1;
+
+    private LongSupplier earlierCalmNanos = () -> Long.MAX_VALUE;
+
+    /** Whether a fault may have ended since {@link #earlierCalmNanos} was last asked. */
+    private boolean mayFaultHaveEnded;
 
     private BiPredicate<Long, Long> isDisturbed = (trigger, deadline) -> false;
     private BiPredicate<Long, Long> staysDisturbed = (trigger, end) -> false;
@@ -149,13 +155,32 @@ public final class Eventually implements Expectation {
     /**
      * Lets the caller of {@link #moveDeadlines}, who knows the faults, correct the doubt that an unjudged miss leaves at the end of the
      * run. If the review turns a late recovery into {@link Judged.Doubt#NONE}, the other deadlines decide.
+     *
+     * <p>Internal: may change in any release.
      */
     public void reviewDoubts(UnaryOperator<Judged.Doubt> review) {
         this.review = review;
     }
 
+    /**
+     * Lets the calm begin sooner if a heal or a restart ends a fault early.
+     *
+     * <p>Internal: may change in any release.
+     *
+     * @param calmNanos when all faults will be over, as far as the run has shown so far
+     */
+    public void followCalm(LongSupplier calmNanos) {
+        if (after.isCalm()) {
+            earlierCalmNanos = calmNanos;
+        }
+    }
+
     /** Begins the calm after all events of its first instant. */
     private void beginCalm(long timeNanos) {
+        if (!hasBegun && mayFaultHaveEnded) {
+            mayFaultHaveEnded = false;
+            fromNanos = Math.min(fromNanos, earlierCalmNanos.getAsLong());
+        }
         if (!hasBegun && timeNanos > fromNanos) {
             hasBegun = true;
             nowNanos = Math.max(nowNanos, fromNanos); // the calm may begin without an event
@@ -178,6 +203,7 @@ public final class Eventually implements Expectation {
     public void on(TraceEvent event) {
         advance(event.timeNanos());
         condition.on(event);
+        mayFaultHaveEnded |= event.kind() == TraceEvent.Kind.START || event.kind() == TraceEvent.Kind.FAULT_END;
         if (!hasBegun && !after.isCalm() && after.isAt(event)) {
             earlyTriggerNanos = event.timeNanos();
         }

@@ -66,7 +66,7 @@ final class MovedDeadlines implements TraceSink {
                 condition,
                 claim.within(),
                 hasEvent ? claim.after() : Trigger.START_OF_RUN,
-                FaultPeriod.calmOf(all));
+                all.end());
         check.moveDeadlines(overAt, this::isDisturbed, this::isDisturbed);
         check.reviewDoubts(this::review);
     }

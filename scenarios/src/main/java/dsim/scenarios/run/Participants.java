@@ -36,6 +36,9 @@ final class Participants implements TraceSink {
     private final boolean judgesAll;
     private final SetMultimap<String, String> partners = LinkedHashMultimap.create();
 
+    /** The nodes to which each node has sent, or with which it has lost a connection. */
+    private final SetMultimap<String, String> receivers = LinkedHashMultimap.create();
+
     Participants(Scenario scenario, Check<?> check) {
         List<Address> all = scenario.groups().stream()
                 .flatMap(group -> group.addresses().stream())
@@ -64,7 +67,9 @@ final class Participants implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        if (kinds().contains(event.kind()) && !event.peer().equals(TraceEvent.noNode())) {
+        if (kinds().contains(event.kind())
+                && !event.peer().equals(TraceEvent.noNode())
+                && receivers.put(event.node().host(), event.peer().host())) {
             partners.put(event.node().host(), event.peer().host());
             partners.put(event.peer().host(), event.node().host());
         }
@@ -86,16 +91,16 @@ final class Participants implements TraceSink {
         Optional<MessageIdentity> message = fault.entry().fault().singleMessage();
         List<Address> nodes = message.isPresent() ? List.of(message.get().from()) : fault.nodes();
         return nodes.isEmpty()
-                ? hitsLinkOf(all, fault)
+                ? hitsLinkOf(all, partners, fault)
                 : nodes.stream().map(Address::host).anyMatch(all::contains);
     }
 
-    /** Whether a cut separates the judged nodes from each other, or from their direct partners. */
+    /** Whether a cut separates the judged nodes from each other, or from nodes to which they send. */
     boolean areSeparatedBy(FaultReport.Line cut) {
-        return hitsLinkOf(judged, cut);
+        return hitsLinkOf(judged, receivers, cut);
     }
 
-    private boolean hitsLinkOf(Set<String> nodes, FaultReport.Line fault) {
+    private boolean hitsLinkOf(Set<String> nodes, SetMultimap<String, String> links, FaultReport.Line fault) {
         List<ImmutableList<Address>> parts = fault.parts();
         for (int i = 0; i < parts.size(); i++) {
             List<String> here = parts.get(i).stream()
@@ -103,7 +108,7 @@ final class Participants implements TraceSink {
                     .filter(nodes::contains)
                     .toList();
             Set<String> needed = new HashSet<>(here.stream().anyMatch(judged::contains) ? judged : ImmutableSet.of());
-            here.forEach(node -> needed.addAll(partners.get(node)));
+            here.forEach(node -> needed.addAll(links.get(node)));
             for (int other = 0; other < parts.size(); other++) {
                 if (other != i && parts.get(other).stream().map(Address::host).anyMatch(needed::contains)) {
                     return true;

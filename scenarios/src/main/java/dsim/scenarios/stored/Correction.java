@@ -117,8 +117,7 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(NUMBERED_LEADERS) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(EXCUSES)
                         || movesDeadlines(scenario)
-                        || !FaultPeriod.calmOf(scenario.faults())
-                                .equals(scenario.faults().end()))
+                        || FaultPeriod.mayEndEarly(scenario.faults()))
                 .collect(ImmutableList.toImmutableList());
     }
 

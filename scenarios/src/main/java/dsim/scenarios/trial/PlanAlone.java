@@ -63,9 +63,8 @@ public record PlanAlone(ImmutableList<Integer> positions, ImmutableList<String> 
             return NONE;
         }
         List<Tree> judged = Lists.transform(positions, checks::get);
-        if (withOnly(planned, whole)
-                .compile()
-                .isEmpty()) { // another check waits for an event that only a random fault causes
+        // Another check may wait for an event that only a random fault causes.
+        if (withOnly(planned, whole).compile().isEmpty()) {
             settings.add(EXPECT + "=" + Lists.transform(judged, FlowText::of));
         }
         return new PlanAlone(

@@ -3,17 +3,26 @@ package dsim.scenarios.trial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import dsim.check.Judged;
+import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.yaml.ResourceLoader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +45,13 @@ class VerdictLawsTest {
     private static final int SEEDS = 8;
     private static final String CHAOS =
             "chaos: {kinds: [crash, pause, cut, loss], nodes: p, faults: 1..6, from: 3s, to: 20s}";
+
+    private static final ImmutableList<String> AMONG_BYSTANDERS = ImmutableList.of(
+            "cut: {from: c, to: server}",
+            "partition: {blocks: [c, all]}",
+            "crash: server",
+            "pause: c",
+            "loss: {between: [c, server], p: 90%}");
 
     private final PythonLab lab;
 
@@ -80,6 +96,16 @@ class VerdictLawsTest {
                 .toList();
     }
 
+    /** Shortens the deadline of 10 s, so that about half of the seeds miss it. */
+    private static String withMedianDeadline(String yaml) {
+        List<Duration> needed = runs(yaml).stream()
+                .flatMap(run -> run.verdicts().get(0).worstCase().stream())
+                .sorted()
+                .toList();
+        return yaml.replace(
+                "within: 10s", "within: " + needed.get(needed.size() / 2).toMillis() + "ms");
+    }
+
     private Map<?, ?> report(String command) throws BrokenRecordException {
         return JsonReader.object(lab.dsim(command + " s.yaml --json --jobs 1 --seeds 1.." + SEEDS)
                 .out());
@@ -93,16 +119,27 @@ class VerdictLawsTest {
     }
 
     @Tag("proof")
-    @Test
-    void aSeedThatMissesADeadlineWithoutRandomFaultsFailsWithThem() throws IOException, BrokenRecordException {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # The last crash comes after the random faults, so that they do not even move its deadline.
+               | false
+               | true
+            2  | false
+            2  | true
+            26 | false
+            """)
+    void aSeedThatMissesADeadlineWithoutRandomFaultsFailsWithThem(Integer earliestCrash, boolean isStorm)
+            throws IOException, BrokenRecordException {
         int hiddenByFaults = 0;
-        for (Random random : generators()) {
-            String crash = "{at: " + random.nextInt(2, 12) + "s, for: 12s, crash: leader}";
-            String plan = random.nextInt(3) == 0
-                    ? election("none", "", "within: " + random.nextInt(40, 70) + "ms")
-                    : election("no-repeat", crash, "after: crash, within: " + random.nextInt(5, 10) + "s")
-                            .replace("20ms}", "20ms, loss: 10%}");
-            String whole = plan + pick(random, CHAOS, "chaos: {storm: true, kinds: [crash], nodes: p, to: 30s}");
+        for (Random random : generators().subList(0, PLANS / 2)) {
+            String template = earliestCrash == null
+                    ? election("none", "", "within: 10s")
+                    : election(
+                            pick(random, "none", "no-repeat"),
+                            "{at: " + (earliestCrash + random.nextInt(10)) + "s, for: 12s, crash: leader}",
+                            "after: crash, within: 10s");
+            String plan = withMedianDeadline(template);
+            String whole = plan + (isStorm ? "chaos: {storm: true, kinds: [crash], nodes: p, to: 30s}" : CHAOS);
             List<String> alone = verdicts(plan);
             List<RunResult> drawn = runs(whole);
             lab.write("s.yaml", whole);
@@ -131,36 +168,47 @@ class VerdictLawsTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cut: {from: c, to: server}",
-                "partition: {blocks: [c, all]}",
-                "crash: server",
-                "pause: c",
-                "loss: {between: [c, server], p: 90%}"
-            })
-    void aFaultAmongBystandersChangesNoVerdict(String fault) {
-        for (Random random : generators()) {
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                           | fail
+            {at: 2s, crash: p1},                         | LATE_RECOVERY
+            {at: 2s, loss: {between: [p5, p], p: 100%}}, | NO_RECOVERY
+            {at: 9s, partition: {of: p, into: 2}},       | SEPARATED
+            """)
+    void aFaultAmongBystandersChangesNoVerdict(String own, String verdictAtStake) {
+        String chaos = "chaos: {kinds: [crash, pause], nodes: [p4, p5], faults: 1..6, from: 3s, to: 20s}";
+        List<String> seen = new ArrayList<>();
+        for (Random random : generators().subList(0, PLANS / 2)) {
             String bug = pick(random, "none", "no-repeat");
-            String own = pick(random, "", "{at: 19s, crash: p5}, ", "{at: 9s, partition: {of: p, into: 2}}, ");
-            String deadline = "within: " + random.nextInt(1, 60) + "ms";
-            String other = "{at: " + random.nextInt(1, 9) + "s, " + pick(random, "", "for: 15s, ") + fault + "}";
-            String yaml = election(bug, own + other, deadline) + CHAOS;
+            String deadline = "within: " + random.nextInt(1, 10) + "ms";
+            List<String> expected = verdicts(election(bug, own, deadline) + chaos);
+            seen.addAll(expected);
 
-            assertEquals(verdicts(election(bug, own, deadline) + CHAOS), verdicts(yaml), yaml);
+            for (String fault : AMONG_BYSTANDERS) {
+                String other = "{at: " + random.nextInt(1, 9) + "s, " + pick(random, "", "for: 15s, ") + fault + "}";
+                String yaml = election(bug, own + other, deadline) + chaos;
+                assertEquals(expected, verdicts(yaml), yaml);
+            }
         }
+        assertTrue(seen.stream().anyMatch(verdict -> verdict.contains(verdictAtStake)), seen.toString());
     }
 
+    @Tag("proof")
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"partition: {blocks: [p5, all]} | heal: all", "crash: p5 | restart: p5"})
-    void allSpellingsOfAFaultGetTheSameVerdict(String fault, String ending) {
+    @CsvSource(delimiter = '|', textBlock = """
+            partition: {blocks: [p5, all]} | heal: all             | heal
+            crash: p5                      | restart: p5           | restart
+            crash: p5                      | restart: last-crashed | restart
+            crash: leader                  | restart: last-crashed | restart
+            crash: leader                  | restart: p            | restart
+            """)
+    void allSpellingsOfAFaultGetTheSameVerdict(String fault, String ending, String event) {
         for (Random random : generators()) {
-            int from = random.nextInt(1, 9);
+            // Random faults can make a crash wait for a leader. That moves the end of its duration, but not a restart.
+            int from = random.nextInt(1, fault.contains("leader") ? 3 : 9);
             int to = from + random.nextInt(2, 9);
             String bug = pick(random, "none", "no-repeat");
-            String deadline = "within: " + pick(random, "1ms", "2s") + ", after: " + pick(random, "start", "calm");
+            String deadline =
+                    "within: " + pick(random, "1ms", "2s") + ", after: " + pick(random, "start", "calm", event);
             // A heal would also end a random cut, so that the spellings would no longer describe the same faults.
             String chaos = pick(random, "", CHAOS.replace("cut, ", ""), CHAOS.replace("cut, ", ""));
             List<String> expected = verdicts(
@@ -175,6 +223,87 @@ class VerdictLawsTest {
                 assertEquals(expected, verdicts(yaml), yaml);
             }
         }
+    }
+
+    /** The returning node needs more than 1 ms to take over. A calm that waited for the written duration would begin after the run. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            leader   | at: 9s, restart: last-crashed                | 1ms | FAIL
+            leader   | at: 9s, restart: last-crashed                | 5s  | PASS
+            leader   | at: 9s, restart: p, when: leader-agreed      | 1ms | FAIL
+            [p4, p5] | at: 8s, restart: p4}, {at: 9s, restart: p5   | 1ms | FAIL
+            [p4, p5] | at: 8s, restart: p4                          | 1ms | VACUOUS
+            """)
+    void theCalmBeginsWhenTheLastCrashedNodeHasRestarted(String nodes, String restart, String within, Status verdict) {
+        String yaml = election(
+                "none",
+                "{at: 2s, for: 60s, crash: " + nodes + "}, {" + restart + "}",
+                "after: calm, within: " + within);
+
+        assertEquals(verdict, ScenarioRun.evaluate(Scenario.parse(yaml)).outcome());
+    }
+
+    /** The nouns are those that dsim uses for its own doubts. */
+    @ParameterizedTest
+    @ValueSource(strings = {"deadline", "missed deadline", "ambiguous id"})
+    void theNounOfACheckChangesNoVerdict(String noun) {
+        for (String chaos : List.of(CHAOS, "chaos: {storm: true}")) {
+            Scenario scenario = Scenario.parse(election("none", "", "within: 5s") + chaos);
+            RunResult run = ScenarioRun.evaluate(scenario);
+
+            assertEquals(
+                    FaultEffects.of(withoutAny("lease", run), scenario),
+                    FaultEffects.of(withoutAny(noun, run), scenario));
+        }
+    }
+
+    /** A run whose only check has found nothing to judge. */
+    private static RunResult withoutAny(String noun, RunResult run) {
+        return new RunResult(
+                run.scenario(),
+                Status.VACUOUS,
+                run.digest(),
+                run.marks(),
+                run.virtualNanos(),
+                ImmutableList.of(Verdict.of("own", true, new Judged(0, noun), 0, "")),
+                run.ledger(),
+                run.metrics(),
+                run.roles(),
+                run.sections(),
+                run.theory(),
+                run.warnings(),
+                run.thrown());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "0, true"})
+    void aLastingCutExplainsAMissOnlyIfAJudgedNodeSendsAcrossIt(int sent, boolean mayHideFailure) throws IOException {
+        PythonLab.assumePython();
+        lab.write("a.py", """
+                import socket, sys, time
+                own, other, count = map(int, sys.argv[1:])
+                sock = socket.socket(type=socket.SOCK_DGRAM)
+                sock.bind(("", own))
+                time.sleep(1)
+                for _ in range(count):
+                    sock.sendto(b"hello", ("localhost", other))
+                time.sleep(99)
+                """);
+        lab.write("s.yaml", """
+                stop: {at: 20s}
+                nodes: {a: {python: a.py 6001 6002 %d}, b: {python: a.py 6002 6001 1}}
+                faults: [{at: 500ms, partition: {blocks: [a, b]}}]
+                chaos: {kinds: [pause], from: 3s, to: 8s, for: 1s}
+                expect: [{eventually: {prints: done, node: a}, within: 5s}]
+                """.formatted(sent));
+        Scenario scenario = new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("s.yaml", ResourceLoader.folder(lab.directory()), Overrides.none())
+                .orThrow();
+
+        RunResult run = ScenarioRun.evaluate(scenario);
+
+        assertEquals(Status.VACUOUS, run.outcome());
+        assertEquals(mayHideFailure, FaultEffects.of(run, scenario).mayHideFailure());
     }
 
     @Test

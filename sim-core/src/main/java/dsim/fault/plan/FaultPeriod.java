@@ -8,7 +8,7 @@ import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -81,23 +81,37 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
                                 && restarted.addresses().containsAll(crashed.addresses()));
     }
 
-    /** The time at which all faults are over. Unlike {@link FaultSchedule#end}, it ignores a duration that a heal or a restart cuts short. */
-    public static Duration calmOf(FaultSchedule schedule) {
-        List<FaultSchedule.Entry> fixed = schedule.entries().stream()
-                .filter(fault -> !fault.isRandom()
-                        && fault.when().isEmpty()
-                        && fault.waitForSend().isZero())
-                .toList();
-        List<FaultSchedule.Entry> endings =
-                fixed.stream().filter(fault -> !fault.fault().kind().mayLast()).toList();
-        List<FaultSchedule.Entry> ended = fixed.stream()
-                .filter(fault -> endings.stream()
+    /** Whether a heal or a restart may end a planned fault before its duration is over. */
+    public static boolean mayEndEarly(FaultSchedule schedule) {
+        return schedule.entries().stream()
+                .filter(fault -> !fault.isRandom() && fault.lasting().isPresent())
+                .anyMatch(fault -> schedule.entries().stream()
                         .anyMatch(ending ->
-                                ending.at().compareTo(fault.at()) > 0 && certainlyEnds(ending.fault(), fault.fault())))
-                .toList();
-        return new FaultSchedule(
-                        ImmutableList.copyOf(Iterables.filter(schedule.entries(), fault -> !ended.contains(fault))))
-                .end();
+                                Holds.undoes(ending.fault(), fault.fault().kind())));
+    }
+
+    /**
+     * The time at which all faults are over, in nanoseconds. Unlike {@link FaultSchedule#end}, it ignores the duration of a planned fault
+     * that a heal or a restart has cut short.
+     *
+     * @param begun the periods of the faults that have begun so far
+     */
+    public static long calmOf(FaultSchedule schedule, List<FaultPeriod> begun) {
+        List<FaultPeriod> planned =
+                begun.stream().filter(fault -> !fault.entry().isRandom()).toList();
+        List<FaultSchedule.Entry> others = new ArrayList<>(schedule.entries());
+        planned.stream()
+                .filter(FaultPeriod::hasEndedEarly)
+                .map(FaultPeriod::entry)
+                .forEach(others::remove);
+        long endOfOthers = new FaultSchedule(ImmutableList.copyOf(others)).end().toNanos();
+        return planned.stream().map(FaultPeriod::lastChange).reduce(endOfOthers, Math::max);
+    }
+
+    private boolean hasEndedEarly() {
+        return entry().lasting()
+                .filter(lasting -> to - from < lasting.toNanos())
+                .isPresent();
     }
 
     /** The time by which a fault is certainly over, through its duration or a heal that neither a condition nor a random fault can delay. */
