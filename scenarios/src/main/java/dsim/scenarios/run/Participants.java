@@ -33,7 +33,10 @@ final class Participants implements TraceSink {
             Sets.immutableEnumSet(TraceEvent.Kind.SEND, TraceEvent.Kind.DROP, TraceEvent.Kind.DISCONNECT);
 
     private final Set<String> judged;
-    private final boolean judgesAll;
+
+    /** Messages matter only if a planned fault may hit a node that is not judged. */
+    private final boolean needsMessages;
+
     private final SetMultimap<String, String> partners = LinkedHashMultimap.create();
 
     /** The nodes to which each node has sent, or with which it has lost a connection. */
@@ -52,7 +55,8 @@ final class Participants implements TraceSink {
                                 .flatMap(group -> group.addresses().stream())
                                 .toList();
         this.judged = ImmutableSet.copyOf(Lists.transform(named.isEmpty() ? all : named, Address::host));
-        this.judgesAll = judged.size() == all.size();
+        this.needsMessages = judged.size() < all.size()
+                && scenario.faults().entries().stream().anyMatch(fault -> !fault.isRandom());
     }
 
     private static boolean isJudged(Group group, Check<?> check) {
@@ -77,7 +81,7 @@ final class Participants implements TraceSink {
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
-        return judgesAll ? ImmutableSet.of() : KINDS;
+        return needsMessages ? KINDS : ImmutableSet.of();
     }
 
     @Override
