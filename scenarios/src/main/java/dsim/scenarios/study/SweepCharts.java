@@ -3,6 +3,7 @@ package dsim.scenarios.study;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import dsim.document.Axis;
@@ -19,8 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The charts of a sweep: the mean of each metric against a varied number, or else the distribution of the metric. */
 final class SweepCharts {
@@ -28,7 +28,7 @@ final class SweepCharts {
     /** The maximum number of lines in a chart. */
     private static final int LINES_MAX = 6;
 
-    private static final Pattern QUANTITY = Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)\\s*([A-Za-z%/]*)");
+    private static final Axis SHARE = Axis.linear("share of runs").holding(0, 1);
 
     private final List<Point> points;
     private final SweepLabels labels;
@@ -45,26 +45,37 @@ final class SweepCharts {
         String title = first.scenario().name() + ": " + words;
         Axis byKey = axis(metric, unit);
         Axis inWords = axis(words, unit);
-        Optional<String> along =
-                first.values().keySet().stream().filter(this::isQuantity).findFirst();
-        if (along.isPresent()) {
-            String path = along.get();
-            String unitOfPath = unitOf(points.get(0), path).orElseThrow();
-            String varied = labels.path(path);
-            return List.of(
-                    means(Chart.titled(metric, "", axis(path, unitOfPath), byKey), path, metric, SweepCharts::keys),
-                    means(
-                            Chart.titled("", title + " by " + varied, axis(varied, unitOfPath), inWords),
-                            path,
+        List<VariedNumber> axes = first.values().keySet().stream()
+                .flatMap(path ->
+                        VariedNumber.of(
+                                path,
+                                Lists.transform(
+                                        points,
+                                        point -> String.valueOf(
+                                                point.point().values().get(path))))
+                                .stream())
+                .toList();
+        Optional<Chart> forJson = axes.stream()
+                .filter(along -> !along.isConverted()) // programs rely on the chart that earlier releases chose
+                .findFirst()
+                .map(along -> means(
+                        Chart.titled(metric, "", axis(along.path(), along.unit()), byKey),
+                        along,
+                        metric,
+                        SweepCharts::keys))
+                .or(() -> distribution(Chart.titled(metric, "", byKey, SHARE), metric, SweepCharts::keys));
+        Optional<Chart> forPage = axes.stream()
+                .findFirst()
+                .map(along -> {
+                    String varied = labels.path(along.path());
+                    return means(
+                            Chart.titled("", title + " by " + varied, axis(varied, along.unit()), inWords),
+                            along,
                             metric,
-                            labels::values));
-        } else if (points.stream().anyMatch(point -> point.runs().size() > 2)) {
-            Axis share = Axis.linear("share of runs").holding(0, 1);
-            return List.of(
-                    distribution(Chart.titled(metric, "", byKey, share), metric, SweepCharts::keys),
-                    distribution(Chart.titled("", title, inWords, share), metric, labels::values));
-        }
-        return List.of();
+                            labels::values);
+                })
+                .or(() -> distribution(Chart.titled("", title, inWords, SHARE), metric, labels::values));
+        return Stream.concat(forJson.stream(), forPage.stream()).toList();
     }
 
     private static Axis axis(String name, String unit) {
@@ -75,45 +86,25 @@ final class SweepCharts {
         return Joiner.on(", ").withKeyValueSeparator("=").join(values);
     }
 
-    /** The number of a value with a unit, such as 30 for {@code 30%}. */
-    private static double numberOf(Point point, String path) {
-        Matcher quantity =
-                QUANTITY.matcher(String.valueOf(point.point().values().get(path)));
-        return quantity.matches() ? Double.parseDouble(quantity.group(1)) : Double.NaN;
-    }
-
-    /** Whether a path has at least two distinct values, all numbers of the same unit. */
-    private boolean isQuantity(String path) {
-        return points.stream().map(point -> unitOf(point, path)).distinct().count() == 1
-                && unitOf(points.get(0), path).isPresent()
-                && points.stream()
-                                .mapToDouble(point -> numberOf(point, path))
-                                .distinct()
-                                .count()
-                        > 1;
-    }
-
-    private static Optional<String> unitOf(Point point, String path) {
-        Matcher quantity =
-                QUANTITY.matcher(String.valueOf(point.point().values().get(path)));
-        return quantity.matches() ? Optional.of(quantity.group(2)) : Optional.empty();
-    }
-
     /** The mean of a metric with its confidence interval against one path; one line for each combination of the others. */
-    private Chart means(Chart.Builder chart, String path, String metric, Function<Map<String, String>, String> legend) {
+    private Chart means(
+            Chart.Builder chart, VariedNumber varied, String metric, Function<Map<String, String>, String> legend) {
         ImmutableListMultimap<String, Point> lines = Multimaps.index(
-                points, point -> legend.apply(Maps.filterKeys(point.point().values(), key -> !key.equals(path))));
+                points,
+                point -> legend.apply(Maps.filterKeys(point.point().values(), key -> !key.equals(varied.path()))));
         lines.asMap().entrySet().stream().limit(LINES_MAX).forEach(line -> {
             List<Point> along = line.getValue().stream()
                     .filter(point -> point.values().containsKey(metric))
-                    .sorted(Comparator.comparingDouble(point -> numberOf(point, path)))
+                    .sorted(Comparator.comparingDouble(point -> varied.at(point.point())))
                     .toList();
             List<MeanInterval> y = along.stream()
                     .map(point -> point.mean(metric).orElseThrow())
                     .toList();
             chart.with(Series.estimates(
                     line.getKey().isEmpty() ? "mean and 95 % interval" : line.getKey(),
-                    along.stream().mapToDouble(point -> numberOf(point, path)).toArray(),
+                    along.stream()
+                            .mapToDouble(point -> varied.at(point.point()))
+                            .toArray(),
                     y.stream().mapToDouble(MeanInterval::mean).toArray(),
                     y.stream()
                             .mapToDouble(
@@ -139,8 +130,12 @@ final class SweepCharts {
                 .build();
     }
 
-    /** The empirical distribution function of a metric over the runs. */
-    private Chart distribution(Chart.Builder chart, String metric, Function<Map<String, String>, String> legend) {
+    /** The empirical distribution function of a metric over the runs. Empty if the runs are too few. */
+    private Optional<Chart> distribution(
+            Chart.Builder chart, String metric, Function<Map<String, String>, String> legend) {
+        if (points.stream().noneMatch(point -> point.runs().size() > 2)) {
+            return Optional.empty();
+        }
         for (Point point : Iterables.limit(points, LINES_MAX)) {
             double[] sorted = Arrays.stream(point.values().getOrDefault(metric, new double[0]))
                     .sorted()
@@ -150,6 +145,7 @@ final class SweepCharts {
             String label = legend.apply(point.point().values());
             chart.with(Series.steps(label.isEmpty() ? "all runs" : label, sorted, shares));
         }
-        return chart.caption("The share of runs with at most that value.").build();
+        return Optional.of(
+                chart.caption("The share of runs with at most that value.").build());
     }
 }
