@@ -2,8 +2,10 @@ package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import dsim.algorithm.MetricDefinition;
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.Status;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
@@ -30,15 +32,18 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.hunt.Suspect;
+import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.EventText;
+import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trial.RunSummary;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.trace.MessagesInFlight;
 import dsim.trace.TraceSink;
@@ -194,7 +199,27 @@ final class RunCommand implements Callable<Integer> {
                             .next(console.call().with(again()))
                             .document()));
         }
-        return interruption.isWanted() ? ExitCode.INTERRUPTED : kept.failure().orElse(ExitCode.of(result.outcome()));
+        return interruption.isWanted() ? ExitCode.INTERRUPTED : kept.failure().orElseGet(() -> exitCode(result));
+    }
+
+    /** Only a run shows that a part under {@code measure} is misspelt. A failure comes first, because it may be why the part is missing. */
+    private int exitCode(RunResult result) {
+        for (MetricDefinition measure : result.scenario().measures()) {
+            if (result.outcome() != Status.FAIL
+                    && measure.metric() instanceof MetricPart part
+                    && !RunSummary.isTally(measure.name())) {
+                Measured whole = result.metrics().get(part.whole().name());
+                if (whole != null
+                        && whole.samples() > 0
+                        && !whole.isCurve()
+                        && !whole.parts().containsKey(part.part())) {
+                    console.report("measure: "
+                            + part.absenceAmong(whole.parts().keySet().asList()));
+                    return ExitCode.USAGE;
+                }
+            }
+        }
+        return ExitCode.of(result.outcome());
     }
 
     private ImmutableList<TraceSink> listeners(Scenario scenario) {

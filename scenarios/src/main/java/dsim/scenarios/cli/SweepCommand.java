@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Document;
+import dsim.document.Status;
 import dsim.reports.print.MarkdownPrinter;
 import dsim.reports.stats.StopRule;
 import dsim.scenarios.cli.console.Console;
@@ -303,7 +304,7 @@ final class SweepCommand implements Callable<Integer> {
             Optional<String> unknown = result.unknownPart().filter(any -> result.isComplete());
             if (unknown.isPresent()) { // after the report, so that a slip does not cost the other results
                 console.report("measure: " + unknown.get());
-                return ExitCode.USAGE;
+                return document.status() == Status.FAIL ? ExitCode.of(Status.FAIL) : ExitCode.USAGE;
             }
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }

@@ -7,10 +7,14 @@ import dsim.fault.Target;
 import dsim.fault.plan.Targets;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
+import dsim.scenarios.model.RunTotal;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.trial.Journal;
 import dsim.scenarios.trial.PlanAlone;
+import dsim.scenarios.trial.RunSummary;
 import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +26,30 @@ import java.util.stream.Collectors;
  * @param alone the plan that each seed also runs without random faults
  */
 public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario, String definition, PlanAlone alone) {
+
+    /** The value of a metric, or of a total that the scenario measures, in a run of this point. */
+    OptionalDouble value(RunSummary run, String name) {
+        for (MetricDefinition measure : scenario.measures()) {
+            if (measure.metric() instanceof RunTotal total && measure.name().equals(name)) {
+                return OptionalDouble.of(
+                        switch (total) {
+                            case EVENTS -> (double) run.events();
+                            case VIRTUAL_TIME -> run.virtualNanos() / 1e9;
+                            case UNMATCHED_RULES, UNHASHED_FILES ->
+                                run.value(name).orElse(0);
+                        });
+            }
+        }
+        return run.value(name);
+    }
+
+    /** The names of the totals that the scenario measures. */
+    List<String> totals() {
+        return scenario.measures().stream()
+                .filter(measure -> measure.metric() instanceof RunTotal)
+                .map(MetricDefinition::name)
+                .toList();
+    }
 
     /** The mean of a metric at this point. */
     MeanInterval mean(String metric, Summary values) {
@@ -58,6 +86,16 @@ public record SweepPoint(ImmutableMap<String, String> values, Scenario scenario,
     /** Whether a fault that must have an effect is set to 0 % of the nodes or messages, or to no delay. */
     boolean hasFaultOfZero() {
         return scenario.faults().entries().stream().anyMatch(entry -> !entry.mayBeIdle() && isZero(entry.fault()));
+    }
+
+    /** Whether each fault that must have an effect here is set to zero, or must also have an effect at another point. */
+    boolean hasOnlyFaultsOf(SweepPoint other) {
+        return scenario.faults().entries().stream()
+                .filter(entry -> !entry.mayBeIdle() && !isZero(entry.fault()))
+                .allMatch(entry -> other.scenario.faults().entries().stream()
+                        .anyMatch(same -> !same.mayBeIdle()
+                                && same.at().equals(entry.at())
+                                && same.text().equals(entry.text())));
     }
 
     private static boolean isZero(Fault fault) {

@@ -34,6 +34,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.RunSummary;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,11 +85,11 @@ public final class SweepReport {
             ImmutableMap<String, Supplier<MeanInterval>> means) {
 
         static Point of(SweepPoint point, ImmutableList<RunSummary> runs) {
-            Set<String> names = new HashSet<>();
+            Set<String> names = new HashSet<>(point.totals());
             runs.forEach(run -> names.addAll(run.metrics().keySet()));
             Map<String, DoubleStream.Builder> columns = Maps.toMap(names, name -> DoubleStream.builder());
             for (RunSummary run : runs) {
-                columns.forEach((name, column) -> run.value(name).ifPresent(column));
+                columns.forEach((name, column) -> point.value(run, name).ifPresent(column));
             }
             Map<String, double[]> values = ImmutableMap.copyOf(
                     Maps.transformValues(columns, column -> column.build().toArray()));
@@ -120,8 +121,8 @@ public final class SweepReport {
         Optional<Summary> difference(String metric, Point base) {
             List<Double> differences = new ArrayList<>();
             for (int i = 0; i < StrictMath.min(base.runs.size(), runs.size()); i++) {
-                OptionalDouble a = base.runs.get(i).value(metric);
-                OptionalDouble b = runs.get(i).value(metric);
+                OptionalDouble a = base.point.value(base.runs.get(i), metric);
+                OptionalDouble b = point.value(runs.get(i), metric);
                 if (a.isPresent() && b.isPresent()) {
                     differences.add(b.getAsDouble() - a.getAsDouble());
                 }
@@ -313,7 +314,21 @@ public final class SweepReport {
                 ? subject + " is " + mean(metric, first) + "."
                 : subject + " goes from " + mean(metric, first) + " with "
                         + labels.phrase(first.point().values()) + " to " + mean(metric, last) + " with "
-                        + labels.phrase(last.point().values()) + ".";
+                        + labels.phrase(last.point().values()) + "."
+                        + extreme(metric, "highest", Comparator.naturalOrder())
+                        + extreme(metric, "lowest", Comparator.reverseOrder());
+    }
+
+    /** A further sentence if the greatest mean in some order is neither at the first point nor at the last. */
+    private String extreme(String metric, String word, Comparator<Double> order) {
+        List<String> ends = List.of(mean(metric, points.get(0)), mean(metric, points.get(points.size() - 1)));
+        return points.stream()
+                .filter(at -> at.values().containsKey(metric))
+                .max(Comparator.comparing(at -> at.mean(metric).orElseThrow().mean(), order))
+                .filter(at -> !ends.contains(mean(metric, at)))
+                .map(at -> " It is " + word + " with "
+                        + labels.phrase(at.point().values()) + ": " + mean(metric, at) + ".")
+                .orElse("");
     }
 
     private boolean hasSeveralValues(String path) {

@@ -52,12 +52,18 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
                 .findFirst();
     }
 
-    /** Whether a fault is switched off at a point, for comparison with a point at which all faults are meant to act. */
+    /**
+     * Whether a fault is switched off at a point, for comparison with a point at which all faults are meant to act. That point must test the
+     * control's other faults, because they may depend on the missing fault, as a restart depends on a crash.
+     */
     boolean isControl(int point) {
         return plan.points().get(point).hasFaultOfZero()
                 && IntStream.range(0, runs.size())
                         .anyMatch(other -> !runs.get(other).isEmpty()
-                                && !plan.points().get(other).hasFaultOfZero());
+                                && !plan.points().get(other).hasFaultOfZero()
+                                && plan.points()
+                                        .get(point)
+                                        .hasOnlyFaultsOf(plan.points().get(other)));
     }
 
     /** Describes the first part under {@code measure} that no run has, although the runs have measured its metric. */

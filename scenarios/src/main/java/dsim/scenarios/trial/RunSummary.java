@@ -126,10 +126,15 @@ public record RunSummary(
     /** The value of a metric, if it is finite. A type of message or a reason that did not occur counts 0. */
     public OptionalDouble value(String metric) {
         Double value = metrics.get(metric);
-        if (value == null && (metric.startsWith("messages.by-type") || metric.startsWith("dropped.by-reason"))) {
+        if (value == null && isTally(metric)) {
             return OptionalDouble.of(0);
         }
         return value != null && Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
+    }
+
+    /** Whether a metric lists only the parts that have occurred. */
+    public static boolean isTally(String metric) {
+        return metric.startsWith("messages.by-type") || metric.startsWith("dropped.by-reason");
     }
 
     /** The summary as a JSON object. {@link #parse} restores it. */

@@ -59,6 +59,68 @@ class SweepFiguresTest {
         assertTrue(said.err().contains("agreed"), said.err());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "election.count.agred, 0%, 2",
+        "election.count.agreed, 0%, 0",
+        "dropped.by-reason.loss, 0%, 0",
+        "election.first.millis, 100%, 1"
+    })
+    void refusesAMisspeltPartInASingleRun(String part, String loss, int exitCode) throws IOException {
+        sweep("network: {loss: " + loss + "}\nmeasure: [" + part + "]", "--brief");
+
+        assertEquals(exitCode, Shell.in(directory).run("run", "s.yaml").exitCode());
+    }
+
+    @Test
+    void reportsTheTotalsOfItsRuns() throws IOException {
+        JsonNode plain = json("", "").get("results");
+
+        JsonNode named = json("measure: [events, virtual-time, rules.unmatched, files.unhashed]", "");
+
+        assertEquals(plain, named.get("results"));
+        assertEquals(
+                (plain.at("/0/events").asDouble() + plain.at("/1/events").asDouble()) / 2,
+                named.at("/points/0/events/mean").asDouble());
+        assertEquals(9, named.at("/points/0/virtual-time/mean").asDouble());
+        assertEquals(0, named.at("/points/0/rules.unmatched/mean").asDouble(-1));
+        assertEquals(0, named.at("/points/0/files.unhashed/mean").asDouble(-1));
+    }
+
+    @Test
+    void plotsTimesInDifferentUnits() throws IOException {
+        sweep("", "--vary stop.at=500ms,2s --html page.html");
+
+        assertTrue(Files.readString(directory.resolve("page.html")).contains("length of the run [ms]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"3s,9s,6s | true | false", "6s,3s,9s | false | true", "3s,6s,9s | false | false"})
+    void namesAnExtremeBetweenTheEnds(String times, boolean isHighest, boolean isLowest) throws IOException {
+        String answer = json("measure: [virtual-time]", "--vary stop.at=" + times + " ")
+                .get("answer")
+                .toString();
+
+        assertEquals(isHighest, answer.contains("highest"), answer);
+        assertEquals(isLowest, answer.contains("lowest"), answer);
+    }
+
+    @Test
+    void excusesNoIdleFaultThatOnlyTheControlHas() throws IOException {
+        JsonNode report = json("""
+            faults: []
+            sweep:
+              vary:
+                faults:
+                  - [{at: 1s, crash: {share: 0%, of: p}}, {at: 2s, restart: p1}]
+                  - [{at: 1s, crash: {share: 50%, of: p}}]
+            """, "");
+
+        assertEquals("vacuous", report.get("verdict").asString());
+    }
+
     @Test
     void describesNoTrendBetweenEqualMeans() throws IOException {
         assertFalse(json("measure: [election.count]", "--vary stop.at=5s,9s ")
