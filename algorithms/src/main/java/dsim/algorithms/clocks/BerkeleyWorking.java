@@ -23,6 +23,7 @@ final class BerkeleyWorking implements TraceSink {
     private final Map<Address, Duration> differences = new LinkedHashMap<>();
     private Duration average = Duration.ZERO;
     private long atNanos;
+    private boolean followsSmallerRound;
 
     @Override
     public void on(TraceEvent event) {
@@ -36,6 +37,7 @@ final class BerkeleyWorking implements TraceSink {
             round.remove(event.peer());
         } else if (round != null && event.subject() instanceof Corrected corrected) {
             if (round.size() + 1 > differences.size()) {
+                followsSmallerRound = hasRound();
                 differences.clear();
                 differences.put(event.node(), Duration.ZERO);
                 differences.putAll(round);
@@ -72,6 +74,9 @@ final class BerkeleyWorking implements TraceSink {
                 ? "In the round at " + Numbers.seconds(atNanos / 1e9) + ", the average of the " + differences.size()
                         + " differences is " + ClockText.signed(average.toNanos())
                         + ". Each correction is this average minus the clock's difference."
+                        + (followsSmallerRound
+                                ? " An earlier round with fewer slaves had already moved the clocks."
+                                : "")
                 : "";
     }
 }

@@ -76,6 +76,7 @@ final class ClockAnswer implements ReportObserver {
         Answer answer = Answer.of(
                 uncorrected.inWords().map(clause -> clause + ".").orElse(""),
                 round.averageInWords(),
+                round.hasRound() ? "A slave actually moves by its correction minus the delays of its messages." : "",
                 skewInWords(),
                 remark());
         List<Section> sections = new ArrayList<>();
@@ -86,7 +87,9 @@ final class ClockAnswer implements ReportObserver {
         if (errors.rows().size() <= CLOCKS_MAX) {
             sections.add(errors);
         }
-        sections.add(working.rows().size() + errors.rows().size() <= CLOCKS_MAX ? answer.showing(errors) : answer);
+        boolean showsErrors =
+                !round.hasRound() && working.rows().size() + errors.rows().size() <= CLOCKS_MAX;
+        sections.add(showsErrors ? answer.showing(errors) : answer);
         return ImmutableList.copyOf(sections);
     }
 

@@ -110,7 +110,8 @@ public final class FailureStory {
         return !result.scenario().hasPrograms()
                 && result.thrown().isEmpty()
                 && failure.quoted().isEmpty()
-                && (failure.atNanos() >= result.virtualNanos()
+                && (result.verdicts().stream()
+                                .anyMatch(verdict -> !verdict.holds() && verdict.atNanos() >= result.virtualNanos())
                         || result.scenario().stop().at().isEmpty());
     }
 

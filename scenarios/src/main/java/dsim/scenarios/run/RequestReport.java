@@ -11,6 +11,7 @@ import dsim.document.Column;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import java.util.Comparator;
 import java.util.Optional;
@@ -44,7 +45,10 @@ final class RequestReport {
         boolean isExplained = !scenario.faults().entries().isEmpty()
                 && (scenario.workload().isEmpty()
                         || requests.count(ClientRequest.Outcome.DONE).value().orElse(0) > 0);
-        return requests.notDone().isEmpty() || isExplained
+        boolean isChecked = scenario.claims().stream()
+                .anyMatch(claim -> claim instanceof ExpectationSpec.Finally last
+                        && last.check().definition().name().equals("requests-done"));
+        return requests.notDone().isEmpty() || isExplained || isChecked
                 ? Optional.empty()
                 : Optional.of("not all client requests are done (" + requests.summary()
                         + "); {finally: requests-done} checks this");

@@ -118,6 +118,19 @@ class LabAnswersTest {
         assertTrue(answer.contains("1 to 4 of n1 (8), 6 of n2 (42)."), answer);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        gossip-lab       | faults=[{at: 60s, crash: seed}, {at: 70s, crash: peer3}] | 1 | 3 of 3 seeds crashed
+        chord-paper-ring | faults=[{at: 500ms, crash: n10}]                         | 1 | no owner was found
+        berkeley-lab     | network.loss=30%                                         | 0 | An earlier round
+        """)
+    void namesTheCauseOnOneScreen(String scenario, String change, int exitCode, String cause) {
+        Shell.Said said = Shell.in(directory).with("COLUMNS", "80").run("run", scenario, "--brief", "--set", change);
+
+        said.assertSays(exitCode, cause);
+        assertTrue(said.out().lines().count() <= 24, said.out());
+    }
+
     @Test
     void chordSaysWhyARequestWasRefused() {
         String answer = run(1, "chord-lab", "nodes.n.count=3", "faults=[{at: 70s, crash: n2}]")

@@ -1,6 +1,7 @@
 package dsim.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.base.Strings;
 import dsim.check.ClientRequest;
@@ -69,8 +70,10 @@ class RequestsTest {
                 done > 0 && refused + unanswered == 0, run.verdicts().get(0).holds());
         boolean isExplained = !run.ledger().lines().isEmpty()
                 && (done > 0 || run.scenario().workload().isEmpty());
+        RunResult unchecked = ScenarioRun.of(Scenario.parse("{stop: {at: 10s}, " + yaml + "}"));
         assertEquals(
                 refused + unanswered > 0 && !isExplained,
-                run.warnings().toString().contains("not all client requests"));
+                unchecked.warnings().toString().contains("not all client requests"));
+        assertFalse(run.warnings().toString().contains("not all client requests"));
     }
 }

@@ -35,7 +35,9 @@ public final class ChordNarration {
                             + lookup.owner().map(ChordNarration::name).orElse("no member") + " owns "
                             + Peer.text(lookup.id())
                             + (lookup.path().isEmpty() ? "" : ", by asking " + names(lookup.path()))
-                            + (lookup.timeouts() == 0 ? "" : ", " + lookup.timeouts() + " did not answer"))
+                            + (lookup.timeouts() == 0
+                                    ? ""
+                                    : "; " + Numbers.counted(lookup.timeouts(), "member") + " did not answer"))
             .on(
                     Answered.class,
                     (node, answered) -> node + ": " + answered.request() + " " + answered.key()

@@ -1,16 +1,20 @@
 package dsim.algorithms.gossip.metrics;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.metrics.Deliveries.Duplicate;
 import dsim.algorithms.gossip.metrics.Failures.FalseDeath;
 import dsim.algorithms.gossip.metrics.SeedLists.WrongEntry;
+import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** The conditions that a scenario can expect of a gossip network. */
 final class GossipChecks {
@@ -146,6 +150,8 @@ final class GossipChecks {
         private final Overlay overlay = new Overlay();
         private Optional<PeerId> due = Optional.empty();
         private long computedAt = -1;
+        private final Set<Address> seeds = new HashSet<>();
+        private final Set<Address> down = new HashSet<>();
 
         /** Whether a run without a reported crash is vacuous. Otherwise it is enough that peers have watched each other. */
         private final boolean needsCrash;
@@ -158,6 +164,13 @@ final class GossipChecks {
         public void on(TraceEvent event) {
             failures.on(event);
             overlay.on(event);
+            if (event.subject() instanceof Registered) {
+                seeds.add(event.node());
+            } else if (event.kind() == TraceEvent.Kind.CRASH) {
+                down.add(event.node());
+            } else if (event.kind() == TraceEvent.Kind.START) {
+                down.remove(event.node());
+            }
             if (event.kind() != TraceEvent.Kind.SEND && event.kind() != TraceEvent.Kind.DELIVER) {
                 long now = overlay.changes() + failures.changes();
                 if (now != computedAt) {
@@ -183,7 +196,11 @@ final class GossipChecks {
         @Override
         public String explanation() {
             if (!holds()) {
-                return node().host() + " is down, and no seed has removed it";
+                int crashedSeeds = Sets.intersection(seeds, down).size();
+                return node().host() + " is down, and no seed has removed it"
+                        + (crashedSeeds == 0
+                                ? ""
+                                : "; " + crashedSeeds + " of " + Numbers.counted(seeds.size(), "seed") + " crashed");
             }
             int unwatched = failures.unreported().size();
             if (failures.crashes() == 0) {
