@@ -101,6 +101,12 @@ final class ScenarioTree {
             }
             Tree.Mapping written = scenario.copy();
             scenario.putAll(mapping);
+            // An inherited end would take precedence over 'at-least'. Released files rely on that precedence for
+            // 'done-between'.
+            if (mapping.value("stop").orElse(null) instanceof Tree.Mapping stop
+                    && stop.value("at-least").isPresent()) {
+                keepOneEnd("stop.at-least", scenario);
+            }
             setAside = mapping.value("expect").isPresent()
                     ? SetAside.NONE
                     : setAside.and(SetAside.removeFrom(scenario, written));

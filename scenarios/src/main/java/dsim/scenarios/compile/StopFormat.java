@@ -5,7 +5,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Range;
 import dsim.algorithm.advice.Scripted;
+import dsim.network.Link;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.Stop;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
@@ -15,6 +17,7 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +25,8 @@ import java.util.Optional;
 /** The section {@code stop} of a scenario. */
 final class StopFormat {
 
-    /** The time that the request for a script and the script's last message may take together. */
-    private static final Duration ROUND_TRIP = Duration.ofMillis(100);
+    /** Even on a fast network, this time is allowed for a round trip, because real sockets need some time too. */
+    private static final Duration ROUND_TRIP_MIN = Duration.ofMillis(100);
 
     private static final Parameter<Optional<Duration>> AT = Parameter.of(
             "at",
@@ -62,7 +65,7 @@ final class StopFormat {
     record Written(Stop stop, boolean awaitsScripts) {
 
         /** The end of a run with these nodes. A script that would be cut off lengthens the run by its own length. */
-        Stop with(List<Group> groups) {
+        Stop with(List<Group> groups, Optional<NetworkPlan> network) {
             Duration script = groups.stream()
                     .map(group ->
                             group.program().config() instanceof Scripted config ? config.scriptLength() : Duration.ZERO)
@@ -74,12 +77,30 @@ final class StopFormat {
                     .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
                     .reduce(Duration.ZERO, Comparators::max)
                     .plus(script)
-                    .plus(ROUND_TRIP);
-            return new Stop(stop.at().map(at -> played.compareTo(at) <= 0 ? at : at.plus(script)), stop.maxEvents());
+                    .plus(network.map(StopFormat::roundTrip).orElse(ROUND_TRIP_MIN));
+            return new Stop(
+                    stop.at().map(at -> played.compareTo(at) <= 0 ? at : Comparators.max(played, at.plus(script))),
+                    stop.maxEvents());
         }
     }
 
     private StopFormat() {}
+
+    /**
+     * The time that the request for a script and the script's last message may take together. Most latencies have no upper bound, so
+     * this method takes the longest of 255 evenly spaced draws.
+     */
+    private static Duration roundTrip(NetworkPlan network) {
+        List<Link> links = new ArrayList<>(List.of(network.base()));
+        network.rules().forEach(rule -> links.add(rule.change().of(network.base())));
+        long nanos = 0;
+        for (Link link : links) {
+            for (long draw = 1; draw < 256; draw++) {
+                nanos = Math.max(nanos, link.latency().nanos(draw << 56));
+            }
+        }
+        return Comparators.max(ROUND_TRIP_MIN, Duration.ofNanos(2 * nanos));
+    }
 
     private static Optional<Written> read(Values values, Tree.Mapping mapping, Scope scope) {
         Optional<Duration> at = values.get(AT);

@@ -32,6 +32,9 @@ class PriceLabTest {
     @ParameterizedTest
     @CsvSource({
         "9, seed=1, 10, 1",
+        "9, network.latency=600ms, 19, 1",
+        "9, network.latency=550ms..700ms, 19, 1",
+        "9, network.latency=400ms, 10, 1",
         "10, seed=1, 20, 1",
         "86400, seed=1, 86410, 1",
         "8, nodes.detector.start.at=5s, 18, 1",
@@ -45,6 +48,26 @@ class PriceLabTest {
 
         assertEquals(seconds * 1_000_000_000, report.get("virtualNanos").asLong());
         assertEquals(found, found(report));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "at: 5s, at-least: 2s, 32",
+        "done-between: 5s..9s, at-least: 2s, 32",
+        "when: quiescent, at-least: 2s, 32",
+        "at-least: 2s, at: 5s, 5"
+    })
+    void aVariantReplacesTheEndOfItsBase(String inherited, String own, long seconds) throws IOException {
+        Files.writeString(directory.resolve("prices.csv"), "0,EUR,USD,1.1\n30,EUR,USD,1.2\n");
+        Files.writeString(
+                directory.resolve("base.yaml"),
+                "stop: {" + inherited
+                        + "}\nnodes: {feed: {run: pricefeed, params: {script: prices.csv}}, d: {run: arbitrage, params: {feed: feed}}}");
+        Files.writeString(directory.resolve("variant.yaml"), "use: base.yaml\nstop: {" + own + "}");
+
+        JsonNode report = json(Shell.in(directory).run("run", "variant.yaml", "--json"));
+
+        assertEquals(seconds * 1_000_000_000, report.get("virtualNanos").asLong());
     }
 
     @ParameterizedTest
