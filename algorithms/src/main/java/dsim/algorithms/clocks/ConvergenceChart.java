@@ -12,8 +12,10 @@ import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A chart of how the clocks come together. It ends soon afterwards, because the remaining errors would be invisible at its scale. */
@@ -25,7 +27,8 @@ final class ConvergenceChart implements ReportObserver {
     private static final double TOGETHER = 0.05;
 
     private final Map<Address, List<Reading>> clocks = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
-    private boolean isCorrected;
+    private final Set<Address> corrected = new HashSet<>();
+    private boolean hasMoreClocks;
     private double largestSpread;
     private long endNanos = Long.MAX_VALUE;
     private long nowNanos;
@@ -33,15 +36,27 @@ final class ConvergenceChart implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         nowNanos = event.timeNanos();
-        isCorrected |= event.subject() instanceof Corrected;
-        if (event.subject() instanceof ClockRead read
-                && nowNanos <= endNanos
-                && (clocks.size() < ClockChart.CLOCKS_MAX || clocks.containsKey(event.node()))) {
+        if (event.subject() instanceof Corrected && corrected.add(event.node()) && clocks.containsKey(event.node())) {
+            endNanos = Long.MAX_VALUE; // the chart shows the first correction of each clock, however late it comes
+        } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             if (reading.isTrueTimeKnown()) {
-                ClockChart.add(reading, clocks.computeIfAbsent(event.node(), first -> new ArrayList<>()));
-                noticeConvergence();
+                add(event.node(), reading);
             }
+        }
+    }
+
+    private void add(Address node, Reading reading) {
+        if (!clocks.containsKey(node)) {
+            if (clocks.size() == ClockChart.CLOCKS_MAX) {
+                hasMoreClocks = true;
+                return;
+            }
+            endNanos = Long.MAX_VALUE; // this clock may start after the others have come together
+        }
+        if (nowNanos <= endNanos) {
+            ClockChart.add(reading, clocks.computeIfAbsent(node, first -> new ArrayList<>()));
+            noticeConvergence();
         }
     }
 
@@ -52,21 +67,22 @@ final class ConvergenceChart implements ReportObserver {
                 .toList();
         double spread = (double) offsets.get(offsets.size() - 1) - offsets.get(0);
         largestSpread = Math.max(largestSpread, spread);
-        if (isCorrected && spread < TOGETHER * largestSpread) {
+        if (!corrected.isEmpty() && spread < TOGETHER * largestSpread) {
             endNanos = Math.min(endNanos, 2 * nowNanos);
         }
     }
 
     @Override
     public ImmutableList<Section> sections() {
-        if (!isCorrected || clocks.isEmpty()) {
+        if (corrected.isEmpty() || clocks.isEmpty()) {
             return ImmutableList.of();
         }
         Chart.Builder chart = Chart.titled(
-                "convergence",
-                "The clocks before and after their correction",
-                Axis.linear("time [s]"),
-                Axis.linear("ahead of the correct time [s]"));
+                        "convergence",
+                        "The clocks before and after their correction",
+                        Axis.linear("time [s]"),
+                        Axis.linear("ahead of the correct time [s]"))
+                .caption(hasMoreClocks ? "The chart shows the first " + clocks.size() + " clocks." : "");
         clocks.forEach((node, readings) -> {
             List<Reading> toEnd = new ArrayList<>(readings);
             Reading last = readings.get(readings.size() - 1);
