@@ -108,8 +108,15 @@ public final class TextPrinter {
         }
         if (trail > 0 && evidence.get(trail - 1) instanceof Paragraphs failure && scrollsAway(failure, text, style)) {
             evidence.remove(trail - 1);
-            sentences.addAll(failure.paragraphs());
-            return onScreen(document, style, Iterables.concat(evidence, warnings), shorter, sentences, more);
+            List<Section> remarks = List.of(new Paragraphs(
+                    "", "", Answer.of(String.join(" ", sentences)).sentences()));
+            return onScreen(
+                    document,
+                    style,
+                    Iterables.concat(evidence, warnings, remarks),
+                    shorter,
+                    failure.paragraphs(),
+                    more);
         }
         return text;
     }

@@ -45,6 +45,7 @@ class ShortAnswerTest {
 
             String rest = text.substring(text.indexOf("The check fails."));
             assertTrue(rest.lines().count() < 24, text);
+            assertTrue(text.contains("\n\n  The check fails.\n\n"), text);
             assertEquals(rows <= 16, rest.contains("p1 crashes"), text);
         }
     }
