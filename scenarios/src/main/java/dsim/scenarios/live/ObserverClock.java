@@ -1,6 +1,5 @@
 package dsim.scenarios.live;
 
-import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.run.BrokenRecordException;
@@ -19,21 +18,21 @@ public final class ObserverClock implements LongSupplier {
 
     private static final String FIELD = "observerClock";
 
-    private final Ticker real;
+    private final LongSupplier real;
     private final Queue<Long> toRecord = new ArrayDeque<>();
     private final Queue<Long> toReplay = new ArrayDeque<>();
     private long originNanos;
     private boolean isRecorded;
 
     /** Creates a clock that begins at zero. */
-    public ObserverClock(Ticker real) {
+    public ObserverClock(LongSupplier real) {
         this.real = real;
-        this.originNanos = real.read();
+        this.originNanos = real.getAsLong();
     }
 
     @Override
     public synchronized long getAsLong() {
-        long now = real.read();
+        long now = real.getAsLong();
         if (!toReplay.isEmpty()) {
             originNanos = now - toReplay.remove();
         }

@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
 import dsim.algorithm.MetricDefinition;
@@ -69,8 +68,8 @@ public final class SweepReport {
     private final ImmutableList<Point> points;
     private final ImmutableList<String> shown;
 
-    /** The control points that are vacuous, as they should be. */
-    private final Set<Point> idleControls = Sets.newIdentityHashSet();
+    /** The values of the control points that are vacuous, as they should be. */
+    private final Set<ImmutableMap<String, String>> idleControls = new HashSet<>();
 
     /**
      * A point of the grid with its runs.
@@ -167,7 +166,7 @@ public final class SweepReport {
         IntStream.range(0, points.size())
                 .filter(i ->
                         result.isControl(i) && points.get(i).outcomes().verdict(result.demandAt(i)) == Status.VACUOUS)
-                .forEach(i -> idleControls.add(points.get(i)));
+                .forEach(i -> idleControls.add(points.get(i).point().values()));
     }
 
     /**
@@ -240,13 +239,14 @@ public final class SweepReport {
                 .numbers(
                         "",
                         "passed",
-                        point -> idleControls.contains(point)
+                        point -> idleControls.contains(point.point().values())
                                 ? "control"
                                 : point.count(Status.PASS) + "/"
                                         + point.outcomes().counted());
         shown.stream().limit(BRIEF_METRICS_MAX).forEach(metric -> addMeans(means, metric, point -> point.mean(metric)));
-        List<Run> judged =
-                runs().stream().filter(run -> !idleControls.contains(run.at())).toList();
+        List<Run> judged = runs().stream()
+                .filter(run -> !idleControls.contains(run.at().point().values()))
+                .toList();
         SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
                         SweepNotes.splitOverlays(points, shown),

@@ -16,7 +16,6 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.stored.Build;
-import dsim.scenarios.testkit.Shell;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.Reader;
@@ -56,10 +55,7 @@ class AsPlannedIT {
         assertEquals(LiveSummary.Reason.STOPPED, result.end().reason());
         try (Reader text = Files.newBufferedReader(file)) {
             LiveReplayRun replay = LiveReplayRun.of(
-                    text,
-                    LiveRuns.REGISTRY,
-                    new Build(BuildVersion.number(), "test"),
-                    new ObserverClock(Shell.STOPPED));
+                    text, LiveRuns.REGISTRY, new Build(BuildVersion.number(), "test"), new ObserverClock(() -> 0));
             assertTrue(replay.isIdentical());
             assertEquals(result.run().ledger(), replay.result().run().ledger());
             assertEquals(result.run().outcome(), replay.result().run().outcome());

@@ -78,8 +78,10 @@ class RunReportTest {
         assertEquals(
                 ImmutableList.of(
                         "dropped.by-reason",
+                        "election.agreement",
                         "election.count",
                         "election.duration",
+                        "election.first",
                         "election.messages",
                         "messages.by-type",
                         "messages.bytes",

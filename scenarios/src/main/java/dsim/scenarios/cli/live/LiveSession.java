@@ -88,7 +88,7 @@ final class LiveSession {
 
     /** Creates the clock for the observer of this session. A recording stores its readings. */
     ObserverClock newObserverClock() {
-        observerClock = Optional.of(new ObserverClock(console.clock()));
+        observerClock = Optional.of(new ObserverClock(console.clock()::read));
         return observerClock.get();
     }
 

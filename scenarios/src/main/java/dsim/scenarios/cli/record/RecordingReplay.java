@@ -64,7 +64,7 @@ public final class RecordingReplay {
     /** Invalid UTF-8 is replaced: a recording may be truncated inside a character. */
     static LiveReplayRun run(Console console, Path file, TraceSink... listeners)
             throws BrokenRecordException, IOException {
-        return run(console, file, new ObserverClock(console.clock()), listeners);
+        return run(console, file, new ObserverClock(console.clock()::read), listeners);
     }
 
     private static LiveReplayRun run(Console console, Path file, ObserverClock clock, TraceSink... listeners)
@@ -105,7 +105,7 @@ public final class RecordingReplay {
             SpaceTimeRecorder diagram = SpaceTimeRecorder.live();
             TraceSink drawn = files.hasPage() ? diagram.narrating(scenario(console, file)) : event -> {};
             Optional<RecordedMode<?, ?>> command = RecordedMode.of(console, recording);
-            ObserverClock clock = new ObserverClock(console.clock());
+            ObserverClock clock = new ObserverClock(console.clock()::read);
             LiveObserver observer =
                     command.flatMap(mode -> mode.observer(clock)).orElse(event -> {});
             TraceSink told = narrates
