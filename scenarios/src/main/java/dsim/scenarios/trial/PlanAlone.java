@@ -50,8 +50,11 @@ public record PlanAlone(ImmutableList<Integer> positions, ImmutableList<String> 
         List<Tree> checks = whole.list(EXPECT);
         ImmutableList<Integer> positions = IntStream.range(0, checks.size())
                 .filter(i -> !SetAside.isMarked(checks.get(i)))
-                .filter(i -> Triggers.firstInPlan(scenario.claims().get(i), scenario.faults())
-                        .isPresent())
+                // The end of the run is the deadline for a final state after planned faults.
+                .filter(i -> scenario.claims().get(i) instanceof ExpectationSpec.Finally
+                        ? !planned.isEmpty()
+                        : Triggers.firstInPlan(scenario.claims().get(i), scenario.faults())
+                                .isPresent())
                 .boxed()
                 .collect(ImmutableList.toImmutableList());
         List<String> settings = new ArrayList<>();

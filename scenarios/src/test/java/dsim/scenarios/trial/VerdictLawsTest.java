@@ -118,6 +118,24 @@ class VerdictLawsTest {
                         .toList();
     }
 
+    /** Without probes, nobody notices the leader's crash, unless a random restart begins an election. */
+    @Test
+    void aWrongFinalStateOfThePlanFailsWithRandomFaultsToo() throws IOException, BrokenRecordException {
+        String whole = """
+                stop: {at: 50s}
+                nodes: {p: {run: bully, count: 5, params: {probe-every: never}}}
+                faults: [{at: 2s, crash: p5}]
+                chaos: {kinds: [crash], nodes: [p1, p2], from: 3s, to: 20s}
+                expect: [{finally: leader-agreed}]
+                """;
+        assertTrue(verdicts(whole).contains("pass"), "no random fault hides the failure");
+
+        lab.write("s.yaml", whole);
+        assertEquals(Collections.nCopies(SEEDS, "fail"), column(report("sweep"), "verdict"));
+        lab.write("s.yaml", whole.replace("never", "1s"));
+        assertEquals(Collections.nCopies(SEEDS, "pass"), column(report("sweep"), "verdict"));
+    }
+
     @Tag("proof")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
