@@ -29,7 +29,7 @@ function createNavigation(view, on) {
     }
     run.dash = run.names.map(name => styles.get(name)?.dash ?? []);
     run.look = run.names.map(name => styles.get(name)?.look ?? -1);
-    run.looks.sort((a, b) => run.look[a] - run.look[b]);
+    run.looks.sort((a, b) => run.counts[b] - run.counts[a]);
     run.states = [...run.spans, ...outages(run)];
     const roles = [...new Set(run.spans.filter(span => span.node).map(span => span.label))].sort();
     run.states.forEach(span => span.look = 2 + roles.indexOf(span.label) % 3);

@@ -13,6 +13,8 @@
 
   const tools = make('div', live, {className: 'row'});
   const choice = make('select', tools, {title: 'Scenario', onchange: () => next(() => execute({name: choice.value, base: scenarios[choice.value]}))});
+  // After a choice with the pointer, the arrow keys should step. Whoever chooses with keys needs the focus.
+  choice.onpointerdown = () => choice.addEventListener('change', () => choice.blur(), {once: true});
   const seedLabel = make('label', tools, {textContent: 'Seed '});
   const seed = make('input', seedLabel, {name: 'seed', onchange: () => set({seed: seed.value.trim()})});
   button(tools, 'Next seed', 'runs the scenario with the next seed', () => next(() => change({seed: seedAfter(steps[at].seed)})));
@@ -164,16 +166,16 @@
     return execute({...steps[at], settings: Object.fromEntries(settings)});
   }
 
-  /** Applies the value of a field, unless another scenario has been loaded meanwhile. Afterwards, the arrow keys step again. */
+  /** Applies the value of a field, unless it is empty or another scenario has been loaded. Afterwards, the arrow keys step again. */
   function set(settings) {
     const meant = name;
     document.activeElement.blur();
-    next(() => name === meant && change(settings));
+    next(() => name === meant && Object.values(settings).every(Boolean) ? change(settings) : fillControls(steps[at]));
   }
 
   /** Changes the faults of the scenario, and runs it. */
   const edit = (how, value) => next(async () => {
-    const edited = await call('edit', name, steps[at].text, how, value);
+    const edited = await call('edit', name, steps[at].text, steps[at].base, how, value);
     if (edited.error) say(edited.error, true);
     return !edited.error && change(edited.settings);
   });

@@ -4,10 +4,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
+import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.fault.FaultReport;
 import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.SpaceTimePage;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The simulator in a page. The page calls the public methods. They return an object as JSON, which has an {@code error} if something is
@@ -112,7 +115,11 @@ public final class PageSimulator {
                 .put("text", settings.isEmpty() ? yaml : draft.text())
                 .put("command", command.toString())
                 .put("comparison", comparison)
-                .put("loss", draft.get("network", "loss").map(FlowText::of).orElse("0%"))
+                .put(
+                        "loss",
+                        draft.get("network", "loss")
+                                .map(FlowText::of)
+                                .orElse(scenario.network().base().loss().share() > 0 ? "" : "0%"))
                 .put("groups", Lists.transform(scenario.groups(), group -> List.of(group.name(), group.size())))
                 .put("warnings", parsed.warningReport())
                 .put(FAULTS, draft.list(FAULTS).stream().map(FlowText::of).toList())
@@ -132,23 +139,35 @@ public final class PageSimulator {
     /**
      * Changes the faults of a scenario.
      *
+     * @param base the text of the scenario before all changes
      * @param how {@code faults+} adds a fault; {@code faults-} removes the fault with a number, and restarts that need it; {@code chaos} lists the random faults
      * @return the new values of the keys that have changed; an empty value removes its key
      */
-    public static String edit(String name, String yaml, String how, String value) {
-        return with(name, yaml, ImmutableMap.of(), parsed -> edit(parsed, how, value));
+    public static String edit(String name, String yaml, String base, String how, String value) {
+        return with(
+                name,
+                yaml,
+                ImmutableMap.of(),
+                parsed -> edit(parsed, All.READER.read(name + ".yaml", base), how, value));
     }
 
-    private static String edit(ParseResult parsed, String how, String value) {
+    private static String edit(ParseResult parsed, ParseResult base, String how, String value) {
         ScenarioDraft draft = parsed.draft().orElseThrow();
         List<Tree> faults = new ArrayList<>(draft.list(FAULTS));
         ScenarioDraft edited;
         if (how.equals(FAULTS + "+")) {
-            faults.add(besideThePlan(ScenarioDraft.value(value), faults));
+            Tree added = ScenarioDraft.value(value);
+            if (outageKey(added).isPresent()) {
+                faults = withNamedNodes(parsed);
+            }
+            faults.add(added);
             edited = draft.withList(FAULTS, faults);
         } else if (how.equals(FAULTS + "-")) {
             faults.remove(Integer.parseInt(value));
-            edited = draft.withList(FAULTS, withoutIdleRestarts(draft, faults));
+            boolean isPlanAgain =
+                    Lists.transform(faults, FlowText::of).equals(Lists.transform(withNamedNodes(base), FlowText::of));
+            edited = draft.withList(
+                    FAULTS, isPlanAgain ? base.draft().orElseThrow().list(FAULTS) : withoutIdleRestarts(draft, faults));
         } else {
             edited = draft.withDrawnFaults(parsed.orThrow());
         }
@@ -162,14 +181,29 @@ public final class PageSimulator {
         return JsonPrinter.line(ImmutableMap.of("settings", settings.buildOrThrow()));
     }
 
-    /** The plan's {@code last-crashed} must go on meaning the plan's own crash, and it ignores a crash that is marked as random. */
-    private static Tree besideThePlan(Tree fault, List<Tree> plan) {
-        if (fault instanceof Tree.Mapping added
-                && added.value("crash").or(() -> added.value("power-loss")).isPresent()
-                && plan.stream().map(FlowText::of).anyMatch(planned -> planned.contains("last-crashed"))) {
-            added.put("random", added.place(), ScenarioDraft.value("true"));
+    /** A further crash would change the meaning of {@code last-crashed}. So such a plan gets the names of the nodes that it hits now. */
+    private static List<Tree> withNamedNodes(ParseResult parsed) {
+        List<Tree> faults = new ArrayList<>(parsed.draft().orElseThrow().list(FAULTS));
+        if (faults.stream().map(FlowText::of).anyMatch(fault -> fault.contains("last-crashed"))) {
+            List<FaultReport.Line> effects =
+                    ScenarioRun.evaluate(parsed.orThrow()).ledger().lines();
+            for (int i = 0; i < faults.size(); i++) {
+                List<String> nodes = Lists.transform(effects.get(i).nodes(), Address::host);
+                if (faults.get(i) instanceof Tree.Mapping fault && !nodes.isEmpty()) {
+                    Tree names = ScenarioDraft.value(nodes.size() == 1 ? nodes.get(0) : nodes.toString());
+                    outageKey(fault).ifPresent(key -> fault.put(key, fault.keyPlace(key), names));
+                }
+            }
         }
-        return fault;
+        return faults;
+    }
+
+    /** The key that names the nodes of a fault, if the fault begins or ends an outage. */
+    private static Optional<String> outageKey(Tree fault) {
+        return Stream.of("crash", "power-loss", "restart")
+                .filter(key -> fault instanceof Tree.Mapping mapping
+                        && mapping.value(key).isPresent())
+                .findFirst();
     }
 
     /** The faults of a draft without the restarts that no crash precedes, which are errors. */

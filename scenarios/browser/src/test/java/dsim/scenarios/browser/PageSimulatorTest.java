@@ -6,6 +6,7 @@ import dsim.algorithms.bully.Bully;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,23 @@ class PageSimulatorTest {
         PageSimulator.add(new Bully());
     }
 
+    @Test
+    void anAddedCrashLeavesTheRestartToItsNodeAndCanBeTakenBack() {
+        String added = faults(PageSimulator.edit("test", SCENARIO, SCENARIO, "faults+", "{at: 1.5s, crash: p2}"));
+        String changed = SCENARIO.replaceFirst("(?s)faults:.*", "faults: [" + added.replace("} {", "}, {") + "]");
+
+        assertEquals(
+                "{at: 1s, crash: p3} {at: 2s, restart: p3} {at: 3s, crash: p1} {at: 4s, restart: p1} {at: 1.5s, crash: p2}",
+                added);
+        assertEquals(
+                faults(SCENARIO.substring(SCENARIO.indexOf("faults:"))),
+                faults(PageSimulator.edit("test", changed, SCENARIO, "faults-", "4")));
+    }
+
+    private static String faults(String text) {
+        return FAULT.matcher(text).results().map(each -> each.group(1)).collect(Collectors.joining(" "));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -37,9 +55,8 @@ class PageSimulatorTest {
                 "2 | {at: 1s, crash: p3} {at: 2s, restart: last-crashed}",
             })
     void removesAFaultWithTheRestartsThatNeedIt(String fault, String left) {
-        String edited = PageSimulator.edit("test", SCENARIO, "faults-", fault);
+        String edited = PageSimulator.edit("test", SCENARIO, SCENARIO, "faults-", fault);
 
-        assertEquals(
-                left, FAULT.matcher(edited).results().map(each -> each.group(1)).collect(Collectors.joining(" ")));
+        assertEquals(left, faults(edited));
     }
 }

@@ -145,6 +145,7 @@ class PlaygroundIT extends WithVisitor {
         visitor.click("»");
         visitor.click("Restart it now");
         seesInScenario("restart: p2");
+        visitor.sees("drawn().nodes[1].outage === ''");
 
         String inFlight = "messages.find(each => each.point && !each.isLost && each.share > 0.3 && each.share < 0.7)";
         visitor.type("[type=search]", "type:Election" + Keys.ENTER);
