@@ -43,12 +43,13 @@ class HiddenFailuresTest {
 
     /**
      * The highest id leads, and no rule tells the ids. A stubborn follower never accepts a lower leader, and follows a dead one with seed
-     * 270. The other storms stop leaders in the instant of their election, or while a follower lags behind.
+     * 270, which the plan alone proves. The other storms stop leaders in the instant of their election, or while a follower lags behind.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        3 | stubborn | sweep s.yaml --seeds 269..270                | 5
-        3 | stubborn | hunt s.yaml --seeds 269..270 --no-variations | 5
+        3 | stubborn | sweep s.yaml --seeds 269..270                | 1
+        3 | stubborn | hunt s.yaml --seeds 269..270 --no-variations | 1
+        3 | stubborn | run s.yaml --seed 270                        | 5
         3 | correct  | run s.yaml --seed 113                        | 5
         3 | correct  | run s.yaml --seed 381                        | 5
         4 | correct  | run s.yaml --seed 55                         | 0
