@@ -45,6 +45,7 @@ class StoredFilesTest {
     private static final String EIGHTH = "0.7.0";
     private static final String NINTH = "0.8.0";
     private static final String TENTH = "0.9.0";
+    private static final String ELEVENTH = "0.10.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -55,7 +56,8 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release : List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH)) {
+        for (String release :
+                List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -141,7 +143,25 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH})
+    @ValueSource(
+            strings = {
+                "three",
+                "three/events.jsonl",
+                "with-network.rec",
+                "storm-beside-plan",
+                "price-file",
+                "gossip-lab",
+                "chord-lab",
+                "cristian-lab",
+                "berkeley-lab",
+                "election-under-loss"
+            })
+    void ofTheEleventhReleaseReplayAsIdentical(String name) {
+        shell.run("replay", ELEVENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -151,7 +171,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
