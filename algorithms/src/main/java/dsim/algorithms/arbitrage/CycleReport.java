@@ -176,8 +176,7 @@ final class CycleReport implements ReportObserver {
         return routes.size() == 1
                 ? "The cycle " + cycle.route() + " gains " + percent(cycle)
                         + "\u00a0%. The search has not compared it with all other cycles."
-                : "Of the cycles found, " + cycle.route() + " gains the most: " + percent(cycle)
-                        + "\u00a0%. Better cycles may exist.";
+                : "Of the cycles found, " + cycle.route() + " gains the most: " + percent(cycle) + "\u00a0%.";
     }
 
     private static String percent(Cycle cycle) {
