@@ -1,13 +1,13 @@
 package dsim.scenarios.study;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,7 +42,7 @@ record VariedNumber(String path, String unit, ImmutableMap<String, Double> numbe
             double factor = size(quantity.group(2)) / size(units.get(0));
             numbers.put(quantity.group(), Double.parseDouble(quantity.group(1)) * factor);
         }
-        return Set.copyOf(numbers.values()).size() < 2
+        return ImmutableSet.copyOf(numbers.values()).size() < 2
                 ? Optional.empty()
                 : Optional.of(new VariedNumber(path, units.get(0), ImmutableMap.copyOf(numbers), units.size() > 1));
     }
