@@ -41,16 +41,19 @@ final class Caveats implements TraceSink {
         } else if (event.subject() instanceof QuotesReceived quotes) {
             beyondLimit.add(event.node(), quotes.tooMany());
         } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Quotes datagram) {
-            hasFullDatagram |= datagram.quotes().size() == Quotes.MOST;
+            // A feed leaves the last place empty rather than separate the two directions of a pair.
+            hasFullDatagram |= datagram.quotes().size() >= Quotes.MOST - 1;
         }
     }
 
-    boolean isCycleLimitReached() {
-        return isCycleLimitReached;
+    /** A limit that only transient cycles have filled says nothing about the number of cycles that count. */
+    boolean isCycleLimitReached(int counted) {
+        return isCycleLimitReached && counted >= QuoteBoard.CYCLES_MAX;
     }
 
     /** The sentences and their data, given the cycles that were found, with the largest gain first. */
-    ImmutableList<Section> sections(List<Cycle> ranked) {
+    ImmutableList<Section> sections(List<Cycle> ranked, int transientCycles) {
+        boolean isLimited = isCycleLimitReached(ranked.size());
         boolean mayBeRounding = !ranked.isEmpty() && Rounding.explains(ranked.get(0));
         int dropped = beyondLimit.elementSet().stream()
                 .mapToInt(beyondLimit::count)
@@ -59,7 +62,7 @@ final class Caveats implements TraceSink {
         return ImmutableList.of(
                 Answer.of(
                         rounding(ranked, mayBeRounding),
-                        isCycleLimitReached
+                        isLimited
                                 ? "At its limit of " + QuoteBoard.CYCLES_MAX
                                         + " cycles, the search went on only for larger gains."
                                 : "",
@@ -71,14 +74,16 @@ final class Caveats implements TraceSink {
                                 ? "The limit of " + Rates.MOST + " currencies was reached, so the search has left out "
                                         + Numbers.counted(dropped, "quote") + "."
                                 : "",
+                        leftOut(transientCycles),
                         halfArrived(ranked)),
                 Facts.of(
                         "search",
                         "",
                         new Facts.Fact("mayBeRounding", "", new Value.Check(mayBeRounding)),
-                        new Facts.Fact("isCycleLimitReached", "", new Value.Check(isCycleLimitReached)),
+                        new Facts.Fact("isCycleLimitReached", "", new Value.Check(isLimited)),
                         new Facts.Fact("isEffortLimitReached", "", new Value.Check(isEffortLimitReached)),
-                        new Facts.Fact("quotesBeyondLimit", "", dropped)));
+                        new Facts.Fact("quotesBeyondLimit", "", dropped),
+                        new Facts.Fact("transientCycles", "", transientCycles)));
     }
 
     private static String rounding(List<Cycle> ranked, boolean explainsBest) {
@@ -90,24 +95,22 @@ final class Caveats implements TraceSink {
                 + " can come from the rounding of the prices. The parameter tolerance sets the smallest gain to report (0.001 means 0.1\u00a0%).";
     }
 
-    /** A detector searches after each datagram, and cannot know that the rest of a large table is still on its way. */
+    private static String leftOut(int transientCycles) {
+        return transientCycles == 0
+                ? ""
+                : "This leaves out " + Numbers.counted(transientCycles, "cycle")
+                        + " that paid only while a new table had half arrived. To avoid such reports, set max-age below the time between two tables.";
+    }
+
+    /** The doubts that remain because a large table arrives in parts. */
     private String halfArrived(List<Cycle> ranked) {
         if (refuted.first().isPresent()) {
             return "The cycle " + refuted.first().get().route()
                     + " was false, because it used an inverse price before the real"
                     + " price had arrived. For this feed, set inverse to never.";
         }
-        return hasFullDatagram && !ranked.isEmpty() && mixesTimes(ranked.get(0))
-                ? "This cycle mixes old and new prices, perhaps only because a table arrives in parts of " + Quotes.MOST
-                        + " quotes. 'live arbitrage --offline' searches whole tables."
+        return hasFullDatagram && !ranked.isEmpty() && ranked.get(0).mixesTimes()
+                ? "This cycle mixes old and new prices, perhaps because a part of a table was lost. 'live arbitrage --offline' searches whole tables."
                 : "";
-    }
-
-    private static boolean mixesTimes(Cycle cycle) {
-        return cycle.steps().stream()
-                        .map(step -> step.quote().micros())
-                        .distinct()
-                        .count()
-                > 1;
     }
 }

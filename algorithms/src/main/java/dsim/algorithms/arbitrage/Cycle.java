@@ -91,4 +91,9 @@ public record Cycle(ImmutableList<Step> steps) {
     public String toString() {
         return route() + " × " + factor().round(new MathContext(13)).toPlainString();
     }
+
+    /** Whether the prices were quoted at different times. */
+    boolean mixesTimes() {
+        return steps.stream().map(step -> step.quote().micros()).distinct().count() > 1;
+    }
 }

@@ -6,9 +6,8 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
-import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
-import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.arbitrage.FoundCycles.Route;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -19,10 +18,7 @@ import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,19 +30,10 @@ final class CycleReport implements ReportObserver {
     private static final int DETECTORS_MAX = 4;
     private static final int ROUTES_MAX = 4;
 
-    /** A sequence of currencies, how often it has become profitable, and its cycle at the most profitable prices. */
-    private record Route(long firstNanos, int times, Cycle peak) {
-
-        Route and(Route later) {
-            return new Route(firstNanos, times + later.times, later.peak.profit() > peak.profit() ? later.peak : peak);
-        }
-    }
-
     private final Deployment<ArbitrageConfig> run;
-    private final Multiset<Address> found = HashMultiset.create();
+    private final FoundCycles found = new FoundCycles();
     private final Multiset<Address> used = HashMultiset.create();
     private final Multiset<Address> tooOld = HashMultiset.create();
-    private final Map<String, Route> routes = new LinkedHashMap<>();
     private final ClockWarning clock = new ClockWarning();
     private final Caveats caveats;
     private Optional<BellmanFordWork> work = Optional.empty();
@@ -60,12 +47,8 @@ final class CycleReport implements ReportObserver {
     public void on(TraceEvent event) {
         clock.on(event);
         caveats.on(event);
-        if (event.subject() instanceof CycleFound report) {
-            found.add(event.node());
-            routes.merge(report.cycle().route(), new Route(event.timeNanos(), 1, report.cycle()), Route::and);
-        } else if (event.subject() instanceof CycleRepriced report) {
-            routes.merge(report.cycle().route(), new Route(event.timeNanos(), 0, report.cycle()), Route::and);
-        } else if (event.subject() instanceof BellmanFordWork first && work.isEmpty()) {
+        found.on(event);
+        if (event.subject() instanceof BellmanFordWork first && work.isEmpty()) {
             work = Optional.of(first);
         } else if (event.subject() instanceof QuotesReceived quotes) {
             used.add(event.node(), quotes.inForce());
@@ -75,13 +58,11 @@ final class CycleReport implements ReportObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        List<Route> ranked = routes.values().stream()
-                .sorted(Comparator.comparingDouble(route -> -route.peak().profit()))
-                .toList();
+        List<Route> ranked = found.ranked();
         Table gains = gains(ranked);
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (run.nodes().size() == 1) {
-            Answer counts = Answer.of(counts(run.nodes().get(0)));
+            Answer counts = Answer.of(counts(run.nodes().get(0), ranked.size()));
             sections.add(ranked.size() > 1 && ranked.size() <= ROUTES_MAX ? counts.showing(gains) : counts);
         } else {
             boolean isSample = run.nodes().size() > DETECTORS_MAX;
@@ -94,10 +75,13 @@ final class CycleReport implements ReportObserver {
         if (!ranked.isEmpty()) {
             Cycle cycle = ranked.get(0).peak();
             Table trades = trades(cycle);
-            sections.add(trades, Answer.of(gain(cycle)).showing(trades));
+            sections.add(trades, Answer.of(gain(cycle, ranked.size())).showing(trades));
         }
-        sections.addAll(caveats.sections(Lists.transform(ranked, Route::peak)));
-        work.ifPresent(first -> sections.addAll(first.sections()));
+        sections.addAll(caveats.sections(Lists.transform(ranked, Route::peak), found.transientRoutes()));
+        work.filter(first -> ranked.stream()
+                        .anyMatch(route ->
+                                route.peak().currencies().equals(first.cycle().currencies())))
+                .ifPresent(first -> sections.addAll(first.sections()));
         if (ranked.size() > 1) {
             sections.add(gains);
         }
@@ -159,21 +143,22 @@ final class CycleReport implements ReportObserver {
                 .words("", "detector", Address::host)
                 .numbers("", "quotes used", used::count)
                 .numbers("", "too old", tooOld::count)
-                .numbers("", "opportunities", found::count)
+                .numbers("", "opportunities", found::findsOf)
                 .build();
     }
 
-    private String counts(Address detector) {
+    private String counts(Address detector, int routes) {
+        int finds = found.findsOf(detector);
         return (work.isPresent() ? "Bellman–Ford finds " : "The search finds ")
-                + (caveats.isCycleLimitReached() ? "at least " : "")
-                + (found.isEmpty() ? "no profitable cycle" : Numbers.counted(routes.size(), "profitable cycle"))
-                + (found.size() > routes.size() ? " (" + Numbers.grouped(found.size()) + " times in all)" : "") + " in "
+                + (caveats.isCycleLimitReached(routes) ? "at least " : "")
+                + (routes == 0 ? "no profitable cycle" : Numbers.counted(routes, "profitable cycle"))
+                + (finds > routes ? " (" + Numbers.grouped(finds) + " times in all)" : "") + " in "
                 + Numbers.counted(used.count(detector), "quote")
                 + (tooOld.isEmpty() ? "." : ", and drops " + Numbers.grouped(tooOld.size()) + " more as too old.");
     }
 
-    private String gain(Cycle cycle) {
-        return routes.size() == 1
+    private static String gain(Cycle cycle, int routes) {
+        return routes == 1
                 ? "The cycle " + cycle.route() + " gains " + percent(cycle)
                         + "\u00a0%. The search has not compared it with all other cycles."
                 : "Of the cycles found, " + cycle.route() + " gains the most: " + percent(cycle) + "\u00a0%.";

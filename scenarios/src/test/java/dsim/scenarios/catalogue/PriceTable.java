@@ -70,6 +70,11 @@ final class PriceTable {
                 .collect(Collectors.joining("", "base,quote,price\n", ""));
     }
 
+    /** The rows without a header, each with a time. */
+    String rowsAt(int second) {
+        return csv().lines().skip(1).map(row -> second + "," + row + "\n").collect(Collectors.joining());
+    }
+
     /** Whether a cycle pays, however the prices were rounded. */
     boolean hasClearOpportunity() {
         return hasCycle(price -> 0.501 * Math.pow(10, -decimals) / price + 1e-6);

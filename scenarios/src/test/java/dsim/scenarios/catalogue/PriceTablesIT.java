@@ -68,6 +68,33 @@ class PriceTablesIT {
         }
     }
 
+    static IntStream kinds() {
+        return IntStream.range(0, 16);
+    }
+
+    /** Each table needs several datagrams, and arrives while the prices of the previous table are in effect. */
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void aSeriesOfTablesShowsOnlyTheOpportunitiesOfEachTable(int kind) throws IOException {
+        int currencies = kind < 8 ? 12 : 24;
+        PriceTable middle = new PriceTable(currencies, 16 + kind);
+        int unplanted = kind & ~1;
+        Files.writeString(
+                directory.resolve("prices.csv"),
+                new PriceTable(currencies, unplanted).rowsAt(0)
+                        + middle.rowsAt(1)
+                        + new PriceTable(currencies, 32 + unplanted).rowsAt(2));
+        String lab = "run arbitrage-bellman-ford --set nodes.feed.params.script=prices.csv --seed " + kind;
+
+        JsonNode overlapping = json(lab + " --set network.order=any --out saved");
+        JsonNode apart = json(lab + " --set nodes.detector.params.max-age=500ms");
+
+        assertShowOnlyAClearOpportunity(
+                middle, List.of(overlapping, json("replay saved"), apart, json("live arbitrage --offline prices.csv")));
+        assertTrue(overlapping.at("/search/transientCycles").asInt() > 0);
+        assertEquals(0, apart.at("/search/transientCycles").asInt());
+    }
+
     private void assertOneAnswer(int currencies, int seed) throws IOException {
         PriceTable table = new PriceTable(currencies, seed);
         Files.writeString(directory.resolve("prices.csv"), table.csv());
@@ -85,24 +112,32 @@ class PriceTablesIT {
     }
 
     private static void assertAnswers(PriceTable table, List<JsonNode> reports) {
-        boolean isClear = table.hasClearOpportunity();
         boolean mustFind = table.hasCycle(price -> 1e-6);
         boolean mayFind = mustFind || table.hasCycle(price -> 1e-13);
         for (JsonNode report : reports) {
-            String answer = report.get("title") + ": " + report.get("answer");
+            assertTrue(report.path("exchanges").isEmpty() ? !mustFind : mayFind, answer(report));
+        }
+        assertShowOnlyAClearOpportunity(table, reports);
+    }
+
+    private static void assertShowOnlyAClearOpportunity(PriceTable table, List<JsonNode> reports) {
+        boolean isClear = table.hasClearOpportunity();
+        for (JsonNode report : reports) {
             List<List<String>> shown = report.path("exchanges")
                     .valueStream()
                     .map(step ->
                             List.of(step.get("from").asString(), step.get("to").asString()))
                     .toList();
-
-            assertTrue(shown.isEmpty() ? !mustFind : mayFind, answer);
-            assertTrue(!isClear || shown.contains(table.planted()), answer);
+            assertTrue(!isClear || shown.contains(table.planted()), answer(report));
             assertEquals(
                     isClear,
                     !shown.isEmpty() && !report.at("/search/mayBeRounding").asBoolean(false),
-                    answer);
+                    answer(report));
         }
+    }
+
+    private static String answer(JsonNode report) {
+        return report.get("title") + ": " + report.get("answer");
     }
 
     private Running start(String command) {

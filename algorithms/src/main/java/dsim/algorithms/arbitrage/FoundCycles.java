@@ -1,0 +1,115 @@
+package dsim.algorithms.arbitrage;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import dsim.actor.Address;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
+import dsim.algorithms.pricefeed.FeedMessage.Quotes;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The cycles that count for the answer.
+ *
+ * <p>A detector searches after each datagram, and cannot know that the rest of a large table is still on its way. So it may combine a part
+ * of the new table with prices that the same table has replaced. Such a <i>transient</i> gain never existed, and is left out here.
+ */
+final class FoundCycles implements TraceSink {
+
+    /** A sequence of currencies, how often it has become profitable, and its cycle at the most profitable prices. */
+    record Route(long firstNanos, int times, Cycle peak) {
+        private Route and(Route other) {
+            return new Route(
+                    Math.min(firstNanos, other.firstNanos),
+                    times + other.times,
+                    other.peak.profit() > peak.profit() ? other.peak : peak);
+        }
+    }
+
+    private record Finding(Address detector, String route) {}
+
+    /** All reported routes, in the order of their first reports. */
+    private final Set<String> reported = new LinkedHashSet<>();
+
+    /** The latest report of each open cycle, which a later datagram may still show to be transient. */
+    private final Map<Finding, Route> latest = new LinkedHashMap<>();
+
+    private final Map<String, Route> settled = new HashMap<>();
+    private final Multiset<Address> finds = HashMultiset.create();
+    private final Map<Address, Quotes> lastDatagram = new HashMap<>();
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Quotes datagram) {
+            lastDatagram.put(event.node(), datagram);
+        } else if (event.subject() instanceof CycleFound found) {
+            close(event.node(), found.cycle(), false); // a crash ends a cycle without a report
+            open(event, found.cycle(), 1);
+        } else if (event.subject() instanceof CycleRepriced repriced) {
+            open(event, repriced.cycle(), close(event.node(), repriced.cycle(), true));
+        } else if (event.subject() instanceof CycleEnded ended) {
+            close(event.node(), ended.cycle(), !ended.isStale());
+        }
+    }
+
+    private void open(TraceEvent event, Cycle cycle, int times) {
+        reported.add(cycle.route());
+        latest.put(new Finding(event.node(), cycle.route()), new Route(event.timeNanos(), times, cycle));
+        finds.add(event.node(), times);
+    }
+
+    /** Settles or withdraws the latest report of a cycle, and returns the number of withdrawn finds. */
+    private int close(Address detector, Cycle cycle, boolean hasNewPrice) {
+        Route report = latest.remove(new Finding(detector, cycle.route()));
+        if (report == null) {
+            return 0;
+        } else if (hasNewPrice && wasHalfArrived(report.peak(), detector)) {
+            finds.remove(detector, report.times());
+            return report.times();
+        }
+        settled.merge(cycle.route(), report, Route::and);
+        return 0;
+    }
+
+    /** Whether a cycle had old and new prices, and the last datagram has brought more prices of the new time. */
+    private boolean wasHalfArrived(Cycle cycle, Address detector) {
+        long newest = cycle.steps().stream()
+                .mapToLong(step -> step.quote().micros())
+                .max()
+                .orElse(0);
+        Quotes datagram = lastDatagram.get(detector);
+        return cycle.mixesTimes()
+                && datagram != null
+                && datagram.quotes().stream().anyMatch(quote -> quote.micros() == newest);
+    }
+
+    /** The routes, with the largest gain first. */
+    List<Route> ranked() {
+        Map<String, Route> all = new HashMap<>(settled);
+        latest.forEach((finding, report) -> all.merge(finding.route(), report, Route::and));
+        return reported.stream()
+                .flatMap(route -> Optional.ofNullable(all.get(route)).stream())
+                .sorted(Comparator.comparingDouble(route -> -route.peak().profit()))
+                .toList();
+    }
+
+    /** The number of routes whose gains were all transient. */
+    int transientRoutes() {
+        return reported.size() - ranked().size();
+    }
+
+    /** How often a cycle has become profitable for a detector. */
+    int findsOf(Address detector) {
+        return finds.count(detector);
+    }
+}
