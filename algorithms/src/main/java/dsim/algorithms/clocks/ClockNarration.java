@@ -11,8 +11,10 @@ import dsim.algorithms.clocks.ClockObservation.MasterLost;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
 import dsim.algorithms.clocks.ClockObservation.Suspicion;
+import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Describes a run in sentences. */
 final class ClockNarration {
@@ -48,6 +50,14 @@ final class ClockNarration {
             .on(MasterLost.class, (node, lost) -> node + " misses its master and becomes a candidate");
 
     private ClockNarration() {}
+
+    /** The lab's master moves its own clock by the average, so its correction shows that step of the working. */
+    static Optional<String> ofCourseMaster(TraceEvent event) {
+        return SENTENCES
+                .apply(event)
+                .map(sentence ->
+                        event.subject() instanceof Corrected ? sentence + ", the average difference" : sentence);
+    }
 
     private static String ahead(Duration offset) {
         return seconds(offset.abs()) + (offset.isNegative() ? " s behind" : " s ahead");

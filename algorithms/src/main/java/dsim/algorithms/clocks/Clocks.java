@@ -121,7 +121,7 @@ public final class Clocks implements AlgorithmProvider {
                 .transport(config -> config.format())
                 .server()
                 .with(Clocks::measured)
-                .narrator(ClockNarration.SENTENCES)
+                .narrator(() -> ClockNarration::ofCourseMaster)
                 .serve(
                         "berkeley",
                         "Synchronizes the clocks of slaves",

@@ -26,6 +26,7 @@ import dsim.algorithm.advice.ServerLog;
 import dsim.algorithms.torrent.client.TorrentClient;
 import dsim.algorithms.torrent.client.TorrentMake;
 import dsim.algorithms.torrent.metrics.Distribution;
+import dsim.algorithms.torrent.metrics.DistributionNarration;
 import dsim.algorithms.torrent.metrics.DistributionTable;
 import dsim.algorithms.torrent.metrics.Downloads;
 import dsim.algorithms.torrent.metrics.LowerBound;
@@ -197,6 +198,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         Downloads::slowdown))
                 .metric(DOWNLOADS.metric(
                         "downloads.completed", COUNT, "nodes that have received the file", Downloads::completed))
+                .narrator(DistributionNarration::new)
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
     }
 
