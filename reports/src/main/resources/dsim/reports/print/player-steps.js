@@ -31,9 +31,10 @@ function findSteps(run) {
     }
   }
   const times = new Set(told.map(step => step.at));
-  const chapters = scene.captions.filter(({at}) => !times.has(at) && (at > end || !own.length && scene.hasNews));
+  const chapters = scene.captions.filter(({at}) => !times.has(at) && (at > end || !own.length && scene.hasNews))
+      .map(chapter => ({...chapter, event: -1, order: -1, isPastLimit: chapter.at > end}));
   told.forEach((step, i) => step.order = Math.max(step.event, told[i - 1]?.order ?? -1));
-  return [...told, ...untold, ...chapters.map(chapter => ({...chapter, event: -1, order: -1}))].sort((a, b) => a.at - b.at || a.order - b.order);
+  return [...told, ...untold, ...chapters].sort((a, b) => a.at - b.at || a.order - b.order);
 }
 
 function describeStep(run, event) {

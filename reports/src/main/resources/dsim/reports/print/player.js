@@ -55,7 +55,8 @@ function createPlayer(parent, colours, onTime) {
     const isAtStart = nanos === 0 && !isPlaying && steps.length && (document.fullscreenElement || !title);
     setText(headline, steps[current]?.text ?? (isAtStart ? 'Press → for the first step' : title));
     headline.classList.toggle('long', headline.textContent.length > 125);
-    setText(subline, current >= 0 ? `step ${current + 1} of ${steps.length}${title && ' · ' + title}` : isRecent ? sentence.text : '');
+    const skipping = steps[current]?.isPastLimit ? ' (the run is long, so only its chapters follow)' : '';
+    setText(subline, current >= 0 ? `step ${current + 1} of ${steps.length}${skipping}${title && ' · ' + title}` : isRecent ? sentence.text : '');
   }
 
   function advance(now) {
