@@ -83,7 +83,7 @@ public final class TextPrinter {
         List<Section> warnings = ownWarnings.isEmpty() ? warningsIn(document.sections()) : ownWarnings;
         List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer));
         int trail = Iterables.indexOf(evidence, Headline::isTrail);
-        String more = MORE;
+        String more = MORE + (hidesNext(document) ? " (both also give the commands to run next)" : "");
         int linesMax =
                 shorter.stream().anyMatch(hint -> Headline.isTrail(hint.section())) ? SCREEN_LINES : FAILURE_LINES_MAX;
         String text;
@@ -214,7 +214,7 @@ public final class TextPrinter {
                 && (!verdict.isEmpty() || !isBrief && !document.summary().isEmpty())) {
             ending.rows(verdict, margin, PlainText.wrapped(document.summary(), style.width() - margin));
         }
-        if (!isBrief || !document.sections().contains(new Hint.NextOnlyInDetails())) {
+        if (!isBrief || !hidesNext(document)) {
             ending.rows(
                     "next",
                     margin,
@@ -224,6 +224,10 @@ public final class TextPrinter {
         return style.hasColour() && !verdict.isEmpty()
                 ? ending.toString().replaceFirst(verdict, coloured(verdict, document.status()))
                 : ending.toString();
+    }
+
+    private static boolean hidesNext(Document document) {
+        return !document.next().isEmpty() && document.sections().contains(new Hint.NextOnlyInDetails());
     }
 
     private static String coloured(String verdict, Status status) {

@@ -10,6 +10,7 @@ import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -123,12 +124,41 @@ class LabAnswersTest {
         gossip-lab       | faults=[{at: 60s, crash: seed}, {at: 70s, crash: peer3}] | 1 | 3 of 3 seeds crashed
         chord-paper-ring | faults=[{at: 500ms, crash: n10}]                         | 1 | no owner was found
         berkeley-lab     | network.loss=30%                                         | 0 | An earlier round
+        cristian-lab     | faults=[{at: 0s, crash: server}]                         | 5 | too early
+        chord-lab        | faults=[{at: 5s, crash: n9}]                             | 5 | start at 24
         """)
     void namesTheCauseOnOneScreen(String scenario, String change, int exitCode, String cause) {
         Shell.Said said = Shell.in(directory).with("COLUMNS", "80").run("run", scenario, "--brief", "--set", change);
 
         said.assertSays(exitCode, cause);
         assertTrue(said.out().lines().count() <= 24, said.out());
+    }
+
+    /** The clocks differ by 25, −40, 60 and 5 s, less the 30 ms that a first report takes, and the master counts with 0 s. */
+    @Test
+    void berkeleyNarratesTheAverage() {
+        Shell.in(directory).run("run", "berkeley-lab", "--narrate").assertSays(ExitCode.OK, "+9.976000 s, the average");
+    }
+
+    @Test
+    void theNarrationNamesEachSourceOfADownloaderOnce() {
+        String narration = Shell.in(directory)
+                .run(
+                        "run",
+                        "torrent-server-against-peers",
+                        "--narrate",
+                        "--set=nodes.peer.count=2",
+                        "--set=nodes.client.count=2")
+                .out();
+
+        assertEquals(
+                List.of("client1 server", "client2 server", "peer1 peer2", "peer1 seed", "peer2 peer1", "peer2 seed"),
+                Pattern.compile("(\\w+) starts to download from (\\w+)")
+                        .matcher(narration)
+                        .results()
+                        .map(flow -> flow.group(1) + " " + flow.group(2))
+                        .sorted()
+                        .toList());
     }
 
     @Test

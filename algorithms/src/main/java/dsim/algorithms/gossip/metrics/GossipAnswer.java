@@ -120,7 +120,10 @@ public final class GossipAnswer {
     }
 
     static String size(Measurement edges) {
-        return "The overlay ends with " + Numbers.counted((long) edges.value().orElse(0), "link") + " between "
+        return "The overlay ends with "
+                + (edges.samples() < 2
+                        ? ""
+                        : Numbers.counted((long) edges.value().orElse(0), "link") + " between ")
                 + Numbers.counted(edges.samples(), "peer") + ".";
     }
 
