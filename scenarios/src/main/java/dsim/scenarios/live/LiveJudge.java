@@ -67,6 +67,7 @@ final class LiveJudge {
         this.targetsOfLinks = newTargets();
         this.network = plan.hasNetwork() ? Optional.of(network(known)) : Optional.empty();
         this.trail = network.map(any -> new TrailRecorder(scenario, evaluator::hasFailed));
+        evaluator.follow(this::faults);
     }
 
     private EmulatedNetwork network(ImmutableMap<Address, Address> known) {
@@ -121,15 +122,17 @@ final class LiveJudge {
         }
     }
 
+    private FaultReport faults() {
+        return new FaultReport(IntStream.range(0, script().faults().size())
+                .mapToObj(position ->
+                        network.flatMap(links -> links.effect(position)).orElseGet(() -> effect(position)))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
     LiveResult result(LiveSummary end, Optional<HostFindings> findings) {
-        FaultReport faults =
-                new FaultReport(IntStream.range(0, script().faults().size())
-                        .mapToObj(position ->
-                                network.flatMap(links -> links.effect(position)).orElseGet(() -> effect(position)))
-                        .collect(ImmutableList.toImmutableList()));
         RunResult result = evaluator.result(
                 end.duration().toNanos(),
-                faults,
+                faults(),
                 firstRandomFault,
                 end.failures().stream().findFirst().map(LiveJudge::abort));
         RunResult judged = excused(result);

@@ -72,6 +72,23 @@ class WithNetworkIT {
         }
     }
 
+    /** The crash is written to last far longer than the run, so the calm can begin only with the restart. The nodes then need an election. */
+    @ParameterizedTest
+    @ValueSource(strings = {"p", "last-crashed"})
+    void beginsTheCalmWithAnEarlyRestart(String restarted) throws IOException {
+        String scenario = """
+        stop: {at: 1s}
+        nodes: {p: {run: bully, count: 2, params: {initial-leader: none, probe-every: never, answer-within: 5min, coordinator-within: 20min}}}
+        faults:
+          - {at: 10ms, for: 1h, crash: p}
+          - {at: 20ms, restart: %s}
+        expect: [{eventually: leader-agreed, after: calm, within: 1us}]
+        """.formatted(restarted);
+
+        assertEquals("fail", live(scenario, "--as-planned").get("verdict").asString());
+        assertEquals("fail", json("run s.yaml").get("verdict").asString());
+    }
+
     @Test
     void appliesALossThatTheCommandLineSets() throws IOException {
         JsonNode live = live(ELECTION, "--as-planned --set network.loss=100%");
