@@ -8,7 +8,6 @@ import dsim.algorithm.Deployment;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LongCyclesGivenUp;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
-import dsim.algorithms.pricefeed.FeedMessage.Quotes;
 import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Numbers;
@@ -25,7 +24,6 @@ final class Caveats implements TraceSink {
     private final Multiset<Address> beyondLimit = HashMultiset.create();
     private boolean isCycleLimitReached;
     private boolean isEffortLimitReached;
-    private boolean hasFullDatagram;
 
     Caveats(Deployment<ArbitrageConfig> run) {
         refuted = new FalseCycles(run);
@@ -40,9 +38,6 @@ final class Caveats implements TraceSink {
             isEffortLimitReached = true;
         } else if (event.subject() instanceof QuotesReceived quotes) {
             beyondLimit.add(event.node(), quotes.tooMany());
-        } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Quotes datagram) {
-            // A feed leaves the last place empty rather than separate the two directions of a pair.
-            hasFullDatagram |= datagram.quotes().size() >= Quotes.MOST - 1;
         }
     }
 
@@ -51,8 +46,11 @@ final class Caveats implements TraceSink {
         return isCycleLimitReached && counted >= QuoteBoard.CYCLES_MAX;
     }
 
-    /** The sentences and their data, given the cycles that were found, with the largest gain first. */
-    ImmutableList<Section> sections(List<Cycle> ranked, int transientCycles) {
+    /** The sentences and their data. */
+    ImmutableList<Section> sections(FoundCycles found) {
+        List<Cycle> ranked =
+                found.ranked().stream().map(FoundCycles.Route::peak).toList();
+        int transientCycles = found.transientRoutes();
         boolean isLimited = isCycleLimitReached(ranked.size());
         boolean mayBeRounding = !ranked.isEmpty() && Rounding.explains(ranked.get(0));
         int dropped = beyondLimit.elementSet().stream()
@@ -74,8 +72,8 @@ final class Caveats implements TraceSink {
                                 ? "The limit of " + Rates.MOST + " currencies was reached, so the search has left out "
                                         + Numbers.counted(dropped, "quote") + "."
                                 : "",
-                        leftOut(transientCycles),
-                        halfArrived(ranked)),
+                        halfArrived(ranked, found.hasFullDatagram()),
+                        leftOut(transientCycles)),
                 Facts.of(
                         "search",
                         "",
@@ -98,19 +96,19 @@ final class Caveats implements TraceSink {
     private static String leftOut(int transientCycles) {
         return transientCycles == 0
                 ? ""
-                : "This leaves out " + Numbers.counted(transientCycles, "cycle")
+                : "The answer leaves out " + Numbers.counted(transientCycles, "cycle")
                         + " that paid only while a new table had half arrived. To avoid such reports, set max-age below the time between two tables.";
     }
 
     /** The doubts that remain because a large table arrives in parts. */
-    private String halfArrived(List<Cycle> ranked) {
+    private String halfArrived(List<Cycle> ranked, boolean hasFullDatagram) {
         if (refuted.first().isPresent()) {
             return "The cycle " + refuted.first().get().route()
                     + " was false, because it used an inverse price before the real"
                     + " price had arrived. For this feed, set inverse to never.";
         }
         return hasFullDatagram && !ranked.isEmpty() && ranked.get(0).mixesTimes()
-                ? "This cycle mixes old and new prices, perhaps because a part of a table was lost. 'live arbitrage --offline' searches whole tables."
+                ? "This cycle mixes old and new prices, perhaps because a part of a table was lost or late. 'live arbitrage --offline' searches whole tables."
                 : "";
     }
 }

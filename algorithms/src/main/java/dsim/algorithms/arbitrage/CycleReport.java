@@ -77,7 +77,7 @@ final class CycleReport implements ReportObserver {
             Table trades = trades(cycle);
             sections.add(trades, Answer.of(gain(cycle, ranked.size())).showing(trades));
         }
-        sections.addAll(caveats.sections(Lists.transform(ranked, Route::peak), found.transientRoutes()));
+        sections.addAll(caveats.sections(found));
         work.filter(first -> ranked.stream()
                         .anyMatch(route ->
                                 route.peak().currencies().equals(first.cycle().currencies())))

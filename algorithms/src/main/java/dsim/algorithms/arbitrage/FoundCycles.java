@@ -7,6 +7,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.pricefeed.FeedMessage.Quotes;
+import dsim.algorithms.pricefeed.Quote;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Comparator;
@@ -47,11 +48,14 @@ final class FoundCycles implements TraceSink {
     private final Map<String, Route> settled = new HashMap<>();
     private final Multiset<Address> finds = HashMultiset.create();
     private final Map<Address, Quotes> lastDatagram = new HashMap<>();
+    private boolean hasFullDatagram;
 
     @Override
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Quotes datagram) {
             lastDatagram.put(event.node(), datagram);
+            // A feed leaves the last place empty rather than separate the two directions of a pair.
+            hasFullDatagram |= datagram.quotes().size() >= Quotes.MOST - 1;
         } else if (event.subject() instanceof CycleFound found) {
             close(event.node(), found.cycle(), false); // a crash ends a cycle without a report
             open(event, found.cycle(), 1);
@@ -73,7 +77,7 @@ final class FoundCycles implements TraceSink {
         Route report = latest.remove(new Finding(detector, cycle.route()));
         if (report == null) {
             return 0;
-        } else if (hasNewPrice && wasHalfArrived(report.peak(), detector)) {
+        } else if (hasNewPrice && hasFullDatagram && wasHalfArrived(report.peak(), detector)) {
             finds.remove(detector, report.times());
             return report.times();
         }
@@ -81,16 +85,27 @@ final class FoundCycles implements TraceSink {
         return 0;
     }
 
-    /** Whether a cycle had old and new prices, and the last datagram has brought more prices of the new time. */
+    /** Whether the last datagram shows that a price of the cycle was already outdated at the time of the cycle's newest price. */
     private boolean wasHalfArrived(Cycle cycle, Address detector) {
         long newest = cycle.steps().stream()
                 .mapToLong(step -> step.quote().micros())
                 .max()
                 .orElse(0);
         Quotes datagram = lastDatagram.get(detector);
-        return cycle.mixesTimes()
-                && datagram != null
-                && datagram.quotes().stream().anyMatch(quote -> quote.micros() == newest);
+        return datagram != null
+                && datagram.quotes().stream()
+                        .filter(quote -> quote.micros() <= newest)
+                        .anyMatch(quote -> cycle.steps().stream().anyMatch(step -> replaces(quote, step.quote())));
+    }
+
+    private static boolean replaces(Quote quote, Quote old) {
+        return quote.micros() > old.micros()
+                && List.of(quote.base(), quote.in()).containsAll(List.of(old.base(), old.in()));
+    }
+
+    /** Whether a table may have arrived in parts. If not, no cycle is transient. */
+    boolean hasFullDatagram() {
+        return hasFullDatagram;
     }
 
     /** The routes, with the largest gain first. */

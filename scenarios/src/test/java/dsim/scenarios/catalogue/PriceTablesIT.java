@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -93,6 +94,31 @@ class PriceTablesIT {
                 middle, List.of(overlapping, json("replay saved"), apart, json("live arbitrage --offline prices.csv")));
         assertTrue(overlapping.at("/search/transientCycles").asInt() > 0);
         assertEquals(0, apart.at("/search/transientCycles").asInt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"arbitrage-four-step-loops", "arbitrage-feed-restarts"})
+    void aFeedWithoutLargeTablesHasNoTransientCycles(String scenario) {
+        assertEquals(
+                0,
+                json("run " + scenario + " --seed 11")
+                        .at("/search/transientCycles")
+                        .asInt());
+    }
+
+    /** A single new price makes a cycle with the prices of a large table, until the next price ends it. */
+    @Test
+    void aCycleOfOldAndNewPricesCounts() throws IOException {
+        Files.writeString(directory.resolve("prices.csv"), new PriceTable(24, 0).rowsAt(0) + """
+        0,XAU,XAG,2
+        0,XAG,XPT,2
+        0.5,XAU,XPT,6
+        1,XAU,XPT,4
+        """);
+
+        JsonNode report = json("run arbitrage-bellman-ford --set nodes.feed.params.script=prices.csv");
+
+        assertEquals(150, report.at("/exchanges/2/bought").asDouble(), 1e-6);
     }
 
     private void assertOneAnswer(int currencies, int seed) throws IOException {
