@@ -202,6 +202,9 @@ final class LiveNode implements Context<Object, Object> {
     }
 
     private void discardActor() {
+        if (isCrashed) {
+            return; // a planned crash takes over the node of a random crash, without a further event
+        }
         actor = null;
         isCrashed = true;
         isPaused = false;

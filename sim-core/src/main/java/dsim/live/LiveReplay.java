@@ -106,7 +106,8 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         require(
                 switch (step.act()) {
                     case REQUEST, FAULT, FAULT_END -> true;
-                    case CRASH, PAUSE, RESUME -> node.isUp();
+                    case CRASH -> node.isUp() || node.isCrashed();
+                    case PAUSE, RESUME -> node.isUp();
                     case RESTART, RESTART_WITHOUT_STATE -> node.isCrashed();
                 },
                 "its node is " + (node.isUp() ? "up" : "down"));

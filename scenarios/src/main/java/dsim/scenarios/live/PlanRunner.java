@@ -111,7 +111,7 @@ final class PlanRunner {
         List<Address> both = ImmutableList.copyOf(Iterables.concat(running, downByChance));
         switch (entry.fault().kind()) {
             case CRASH -> {
-                carryOut(Act.CRASH, position, running);
+                carryOut(Act.CRASH, position, both);
                 targets.onCrash(entry, both);
                 waitingFaults.onCrash(entry, both);
                 both.forEach(holds::release);

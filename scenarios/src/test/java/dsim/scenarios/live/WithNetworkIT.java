@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,18 +75,34 @@ class WithNetworkIT {
 
     /** The crash is written to last far longer than the run, so the calm can begin only with the restart. The nodes then need an election. */
     @ParameterizedTest
-    @ValueSource(strings = {"p", "last-crashed"})
-    void beginsTheCalmWithAnEarlyRestart(String restarted) throws IOException {
+    @CsvSource(delimiter = '|', textBlock = """
+        p            | ''
+        last-crashed | ''
+        last-crashed | - {at: 5ms, for: 10ms, crash: p, random: true}
+        """)
+    void beginsTheCalmWithAnEarlyRestart(String restarted, String earlierFault) throws IOException {
         String scenario = """
-        stop: {at: 1s}
+        stop: {at: 5min}
         nodes: {p: {run: bully, count: 2, params: {initial-leader: none, probe-every: never, answer-within: 5min, coordinator-within: 20min}}}
         faults:
+          %s
           - {at: 10ms, for: 1h, crash: p}
           - {at: 20ms, restart: %s}
         expect: [{eventually: leader-agreed, after: calm, within: 1us}]
-        """.formatted(restarted);
+        """.formatted(earlierFault, restarted);
+        Files.writeString(directory.resolve("s.yaml"), scenario);
 
-        assertEquals("fail", live(scenario, "--as-planned").get("verdict").asString());
+        try (Running live =
+                Shell.in(directory).start("live run s.yaml --as-planned --record s.rec --json".split(" "))) {
+            live.records(directory.resolve("s.rec"), "(?s)RESTART.*receives Coordinator");
+            assertEquals(
+                    "fail",
+                    JsonMapper.shared()
+                            .readTree(live.stop().out())
+                            .get("verdict")
+                            .asString());
+        }
+        assertEquals("fail", json("replay s.rec").get("verdict").asString());
         assertEquals("fail", json("run s.yaml").get("verdict").asString());
     }
 
