@@ -134,6 +134,16 @@ class LabAnswersTest {
         assertTrue(said.out().lines().count() <= 24, said.out());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        run gossip-lab --set nodes.peer.count=1 --set faults=         | 5 | ends with 1 peer.
+        measure elections --loss 0%,5%,10%,20% --sizes 4 --seeds 1..2 | 0 | the commands to run next
+        measure elections --sizes 4..8                                | 2 | separated by commas
+        """)
+    void explainsUnusualSizes(String command, int exitCode, String explanation) {
+        Shell.in(directory).run((command + " --brief").split(" ")).assertSays(exitCode, explanation);
+    }
+
     /** The clocks differ by 25, −40, 60 and 5 s, less the 30 ms that a first report takes, and the master counts with 0 s. */
     @Test
     void berkeleyNarratesTheAverage() {
