@@ -6,6 +6,9 @@ const UNTOLD_MAX = 2000;
 /** The most messages that a step shows. */
 const IN_FOCUS_MAX = 8;
 
+/** The hash of a block of bytes tells a reader nothing, and makes its box too wide. */
+const HASH_OF_BLOB = /(\d bytes) #[0-9a-f]+$/;
+
 const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
 
 /**
@@ -75,7 +78,7 @@ function contentOf(run, sent) {
   const LINES = 4, LETTERS = 36, text = content(run, sent);
   const fields = isRecord(run, sent)
       ? splitOutside(text.replace(/^\w+\[|\]$/g, ''), /, (?=\w+=)/).filter(field => field && !/=(\[\]|\{\}|none)?$/.test(field))
-          .map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, ''))
+          .map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, '').replace(HASH_OF_BLOB, '$1'))
       : [text];
   const wrapped = fields.flatMap(field => field.match(new RegExp(`\\S.{0,${LETTERS - 1}}(?= |$)|\\S{1,${LETTERS}}`, 'gu')) ?? []);
   const lines = wrapped.length <= LINES || fields.length <= 2 ? wrapped : fields;

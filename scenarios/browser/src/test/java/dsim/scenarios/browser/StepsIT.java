@@ -85,6 +85,14 @@ class StepsIT extends WithVisitor {
     }
 
     @Test
+    void aDownloadBeginsWithItsFirstBlock() throws IOException, InterruptedException {
+        visitor.open("run torrent-server-against-peers --set nodes.peer.count=2 --set nodes.client.count=1");
+        stepUntil("drawn().caption.startsWith('client1')");
+
+        assertEquals("Piece,piece: 0,begin: 0", visitor.read("drawn().messages[0].content.slice(0, 3)"));
+    }
+
+    @Test
     void aTypeOfMessageHasTheSameMarkOnEveryPage() throws IOException, InterruptedException {
         String election = "drawn().messages.find(each => each.identity.includes(' Election#'))";
         visitor.open(RING);
