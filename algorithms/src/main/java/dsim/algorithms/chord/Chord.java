@@ -27,6 +27,7 @@ import dsim.algorithms.chord.metrics.NodeRequests;
 import dsim.algorithms.chord.metrics.RingCheck;
 import dsim.algorithms.chord.metrics.RingReport;
 import dsim.algorithms.chord.metrics.RingView;
+import dsim.algorithms.chord.metrics.SplitByPartition;
 import dsim.algorithms.chord.metrics.StableBase;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.node.ChordNode;
@@ -147,6 +148,11 @@ public final class Chord implements AlgorithmProvider {
                         "two-rings",
                         "there are exactly two rings. The check is vacuous with a single member",
                         run -> new RingCheck(RingCheck::twoRings),
+                        Trait.GIVES_WAY)
+                .check(
+                        "split-by-partition",
+                        "there are several rings, but there was only one when the first partition began. The check is vacuous with a single member",
+                        run -> new SplitByPartition(),
                         Trait.GIVES_WAY)
                 .check(
                         "ordered-ring",

@@ -18,7 +18,6 @@ expect:
   - {eventually: separate-rings, within: 30s, after: partition, as-written: true}
   - {eventually: separate-rings, within: 50s, after: heal, as-written: true}
   - {eventually: two-rings, within: 20s, after: heal, as-written: true}
-  - {eventually: one-ring, within: 1ms, after: partition}    # nothing else has broken the ring before
-  - {eventually: separate-rings, within: 20s, after: heal}
+  - {eventually: split-by-partition, within: 20s, after: heal}
 
 measure: [chord.maintenance]
