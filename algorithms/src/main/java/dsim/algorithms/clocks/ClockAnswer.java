@@ -2,12 +2,12 @@ package dsim.algorithms.clocks;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Longs;
 import dsim.actor.Address;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.TrueClocks.Reading;
-import dsim.check.Measurement;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Numbers;
@@ -20,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** Says how far the clocks differ, names the clocks that were never corrected, and shows how the corrections were computed. */
 final class ClockAnswer implements ReportObserver {
@@ -28,6 +30,10 @@ final class ClockAnswer implements ReportObserver {
 
     private final TrueClocks clocks;
     private final Map<Address, Reading> first = new HashMap<>();
+
+    /** The last reading of each running clock. Unlike the metrics, this includes a clock that was not corrected after its restart. */
+    private final Map<Address, Reading> last = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+
     private final Map<Address, Duration> firstCorrections = new HashMap<>();
     private final ImmutableSet<Address> clients;
     private final UncorrectedClocks uncorrected;
@@ -58,7 +64,13 @@ final class ClockAnswer implements ReportObserver {
             estimates.on(event);
         }
         if (event.subject() instanceof ClockRead read) {
-            first.computeIfAbsent(event.node(), node -> TrueClocks.reading(event, read));
+            Reading reading = TrueClocks.reading(event, read);
+            first.putIfAbsent(event.node(), reading);
+            if (reading.isTrueTimeKnown()) {
+                last.put(event.node(), reading);
+            }
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            last.remove(event.node());
         } else if (event.subject() instanceof Corrected corrected) {
             firstCorrections.putIfAbsent(event.node(), corrected.by());
         } else if (event.subject() instanceof ClockObservation.BecameMaster) {
@@ -68,7 +80,7 @@ final class ClockAnswer implements ReportObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        if (clocks.latest().isEmpty()) {
+        if (last.isEmpty()) {
             return ImmutableList.of();
         }
         Table errors = table();
@@ -109,7 +121,7 @@ final class ClockAnswer implements ReportObserver {
     /** A master knows a slave by its connection, so only the host identifies a clock. */
     private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
         Map<String, String> errors = new HashMap<>();
-        clocks.latest().forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
+        last.forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
         return working.numbers(
                         "",
                         "error at the end",
@@ -118,23 +130,27 @@ final class ClockAnswer implements ReportObserver {
     }
 
     private String skewInWords() {
-        Measurement skew = clocks.skew();
-        if (skew.value().isEmpty()) {
+        if (last.size() < 2) {
             return "";
         }
-        String largest = span(skew.value().getAsDouble());
-        String atEnd = span(skew.parts().getOrDefault("end", 0.0));
-        if (firstCorrections.isEmpty() || !uncorrected.nodes().isEmpty()) {
+        long[] offsets = offsetsAtEnd().toArray();
+        String atEnd = ClockText.span(Longs.max(offsets) - Longs.min(offsets));
+        if (firstCorrections.isEmpty()
+                || !uncorrected.nodes().isEmpty()
+                || last.size() > clocks.latest().size()) {
             return "At the end, the clocks are " + atEnd + " apart.";
         }
+        double skewMillis = clocks.skew().value().orElseThrow();
+        String largest = ClockText.span(Math.round(skewMillis * 1e6));
         return "After their first corrections, the clocks "
-                + (skew.value().getAsDouble() == 0 ? "agree" : "differ by up to " + largest)
+                + (skewMillis == 0 ? "agree" : "differ by up to " + largest)
                 + (atEnd.equals(largest) ? "." : ", and at the end by " + atEnd + ".");
     }
 
     private String remark() {
-        if (clocks.latest().size() > CLOCKS_MAX) {
-            return "At the end, they are up to " + span(clocks.offsets().value().orElseThrow()) + " off the true time.";
+        if (last.size() > CLOCKS_MAX) {
+            return "At the end, they are up to "
+                    + ClockText.span(offsetsAtEnd().map(Math::abs).max().orElseThrow()) + " off the true time.";
         }
         return hasMaster && hasBounds()
                 ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."
@@ -142,11 +158,11 @@ final class ClockAnswer implements ReportObserver {
     }
 
     private boolean hasBounds() {
-        return clocks.latest().values().stream().anyMatch(Reading::hasBound);
+        return last.values().stream().anyMatch(Reading::hasBound);
     }
 
     private Table table() {
-        return Table.of("", "Errors against the true time", clocks.latest().entrySet())
+        return Table.of("", "Errors against the true time", last.entrySet())
                 .words("", "clock", clock -> clock.getKey().host())
                 .numbers(
                         "",
@@ -171,7 +187,7 @@ final class ClockAnswer implements ReportObserver {
                 .build();
     }
 
-    private static String span(double millis) {
-        return ClockText.span(Math.round(millis * 1e6));
+    private LongStream offsetsAtEnd() {
+        return last.values().stream().mapToLong(Reading::offsetNanos);
     }
 }

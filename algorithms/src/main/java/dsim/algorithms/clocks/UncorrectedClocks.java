@@ -3,6 +3,7 @@ package dsim.algorithms.clocks;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
+import dsim.algorithms.clocks.ClockObservation.Estimated;
 import dsim.algorithms.clocks.ClockObservation.MasterDisconnected;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.document.Numbers;
@@ -44,6 +45,8 @@ final class UncorrectedClocks implements TraceSink {
         } else if (event.subject() instanceof Corrected) {
             neverCorrected.remove(node);
             waiting.remove(node);
+        } else if (event.subject() instanceof Estimated) {
+            note(event, "the run ends before the last exchange of the round");
         } else if (event.subject() instanceof NoEstimate none) {
             note(event, "no usable answer came from " + none.server().name());
         } else if (event.subject() instanceof MasterDisconnected lost) {

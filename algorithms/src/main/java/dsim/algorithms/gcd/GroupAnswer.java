@@ -108,6 +108,10 @@ final class GroupAnswer implements ReportObserver {
         return followed.size() == 1 ? followed.iterator().next().filter(id -> !isDown(id)) : Optional.empty();
     }
 
+    private boolean followsItself(ProcessId id) {
+        return Optional.of(id).equals(leaders.get(own.get(id)));
+    }
+
     private boolean isDown(ProcessId id) {
         return own.containsKey(id) && !leaders.containsKey(own.get(id));
     }
@@ -128,7 +132,10 @@ final class GroupAnswer implements ReportObserver {
                 .words("member", "member", this::name)
                 .numbers("days", "days to birthday", ProcessId::days)
                 .numbers("suId", "SU id", id -> Long.toString(id.suId()))
-                .words("state", "at the end", id -> leader.equals(Optional.of(id)) ? "leads" : isDown(id) ? "down" : "")
+                .words(
+                        "state",
+                        "at the end",
+                        id -> leader.equals(Optional.of(id)) || followsItself(id) ? "leads" : isDown(id) ? "down" : "")
                 .build();
     }
 

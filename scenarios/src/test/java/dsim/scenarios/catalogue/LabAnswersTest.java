@@ -68,6 +68,8 @@ class LabAnswersTest {
             0 | uppercase-two-clients | nodes.client.count=3
             1 | uppercase-two-clients | nodes.client.count=6
             0 | chord-partition       | faults[0].partition.into=3
+            0 | chord-partition       | chaos.storm=true
+            1 | chord-partition       | faults[0].for=100ms
             1 | chord-partition       | network.loss=90%
             1 | berkeley-lab          | nodes.mit.params.adjust=none stop.at=20s
             """)
@@ -168,6 +170,33 @@ class LabAnswersTest {
                         .results()
                         .map(flow -> flow.group(1) + " " + flow.group(2))
                         .sorted()
+                        .toList());
+    }
+
+    /** The slaves do not connect again, so the master gains 500 ppm of an hour, which is 1.8 s. */
+    @Test
+    void aRestartedClockCountsAtTheEnd() {
+        String answer = run(
+                        1,
+                        "berkeley-lab",
+                        "faults=[{at: 5s, for: 1s, crash: master}]",
+                        "nodes.master.clock.drift=500ppm",
+                        "stop={at: 1h}")
+                .get("answer")
+                .toString();
+
+        assertTrue(answer.contains("the clocks are 1.80"), answer);
+    }
+
+    /** The restarted GCD has forgotten three members, so the last two form a group of their own. */
+    @Test
+    void eachLeaderOfASplitGroupIsMarked() {
+        JsonNode report = run(1, "gcd-birthday-election", "faults=[{at: 500ms, for: 50ms, crash: gcd}]");
+
+        assertEquals(
+                List.of("student5 | leads", "student3 | leads"),
+                rows(report.get("group"), "member", "state").stream()
+                        .filter(row -> row.endsWith("leads"))
                         .toList());
     }
 

@@ -19,8 +19,11 @@ final class LastJoin implements TraceSink {
     /** The members in the order in which they became known. A live node learns of other processes only through its pointers. */
     private final Set<Peer> arrivals = new LinkedHashSet<>();
 
+    private boolean hasCrash;
+
     @Override
     public void on(TraceEvent event) {
+        hasCrash |= event.kind() == TraceEvent.Kind.CRASH;
         if (event.subject() instanceof Linked linked) {
             arrivals.addAll(linked.successors());
             arrivals.add(linked.self());
@@ -43,7 +46,8 @@ final class LastJoin implements TraceSink {
                             .map(span -> span.numbers() + " of " + name.apply(member.self())))
                     .toList();
             if (!changes.isEmpty()) {
-                return "The join of " + name.apply(newcomer) + " has changed these fingers: "
+                return "The join of " + name.apply(newcomer) + " has changed these fingers"
+                        + (hasCrash ? " of the running nodes: " : ": ")
                         + String.join(", ", Iterables.limit(changes, NAMES_MAX))
                         + (changes.size() > NAMES_MAX ? " and more" : "")
                         + ".";
