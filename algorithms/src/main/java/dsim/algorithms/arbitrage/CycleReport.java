@@ -67,10 +67,7 @@ final class CycleReport implements ReportObserver {
         } else {
             boolean isSample = run.nodes().size() > DETECTORS_MAX;
             String title = isSample ? "The first detector of each group" : "Detectors";
-            sections.add(
-                    detectors(title),
-                    Answer.of(ranked.isEmpty() ? "No detector finds a profitable cycle." : "")
-                            .showing(detectors(isSample ? title : "")));
+            sections.add(detectors(title), Answer.of(finders(isSample)).showing(detectors(isSample ? title : "")));
         }
         if (!ranked.isEmpty()) {
             Cycle cycle = ranked.get(0).peak();
@@ -87,6 +84,18 @@ final class CycleReport implements ReportObserver {
         }
         clock.text().ifPresent(warning -> sections.add(Answer.of(warning + ".")));
         return sections.build();
+    }
+
+    /** Says how many detectors find a cycle, unless the table shows that. */
+    private String finders(boolean isSample) {
+        long finders =
+                run.nodes().stream().filter(node -> found.findsOf(node) > 0).count();
+        if (finders == 0) {
+            return "No detector finds a profitable cycle.";
+        }
+        return isSample && finders < run.nodes().size()
+                ? "A cycle is found by only " + finders + " of " + run.nodes().size() + " detectors."
+                : "";
     }
 
     private static Table gains(List<Route> ranked) {

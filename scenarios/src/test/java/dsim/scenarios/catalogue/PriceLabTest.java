@@ -153,6 +153,13 @@ class PriceLabTest {
         }
     }
 
+    @Test
+    void countsTheFindersAmongManyDetectors() throws IOException {
+        JsonNode report = json(run(CYCLE, " --set nodes.detector.count=6 --set network.loss=50% --seed 3"));
+
+        assertTrue(report.get("answer").toString().contains(found(report) + " of 6"), report.get("answer")::toString);
+    }
+
     private Shell.Said run(String prices, String options) throws IOException {
         Files.writeString(directory.resolve("prices.csv"), prices);
         return Shell.in(directory).run((LAB + options).split(" "));
