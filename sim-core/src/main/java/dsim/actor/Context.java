@@ -41,6 +41,19 @@ public interface Context<M, T> {
      */
     void send(Address to, M message);
 
+    /**
+     * Opens a new connection to a peer, after closing the present one, and fires a timer as soon as it is open. Use this method to
+     * keep the handshake out of a measured time; otherwise, {@link #send} is enough.
+     *
+     * <p>The timer does not fire if the connection cannot be opened, which {@link Actor#onDisconnect} reports, or if you
+     * {@link #close} it first. Do not also set or cancel this timer. Datagrams need no connection, so with them the timer is set
+     * without a delay.
+     */
+    default void connect(Address peer, T timer) {
+        close(peer);
+        setTimer(timer, Duration.ZERO);
+    }
+
     /** Closes the connection to a peer after everything sent before. Does nothing if there is none. */
     void close(Address peer);
 

@@ -5,6 +5,7 @@ import dsim.codec.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A node's side of a stream connection, with the received bytes of an incomplete message. */
@@ -35,6 +36,9 @@ final class Connection {
 
     /** The address under which sends find this connection. */
     Address key;
+
+    /** The number of the timer that fires when the connection is open, if the actor has asked for one. */
+    OptionalLong openTimer = OptionalLong.empty();
 
     State state = State.OPEN;
     boolean hasReceived;

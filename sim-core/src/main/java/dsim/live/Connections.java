@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The stream connections of a node: turns received bytes into messages, and messages into bytes. */
 final class Connections {
@@ -49,6 +50,7 @@ final class Connections {
         connection.state = Connection.State.OVER;
         byPeer.remove(connection.key, connection);
         byNumber.remove(connection.number);
+        connection.openTimer.ifPresent(node::forgetTimer);
     }
 
     // ---- sending
@@ -60,12 +62,23 @@ final class Connections {
         Optional<byte[]> frame = framing.encode(connection.codec, to, message);
         if (frame.isPresent()) {
             if (known == null) {
-                add(connection);
-                connection.setOutbound(node.connect(connection));
+                open(connection);
             }
             connection.isAnsweredLate |= connection.state == Connection.State.HALF_CLOSED;
             connection.outbound().write(frame.get());
         }
+    }
+
+    /** Opens a connection, which fires the timer with this number when it is open. */
+    void connect(Address to, long timer) {
+        Connection connection = create(to, false);
+        connection.openTimer = OptionalLong.of(timer);
+        open(connection);
+    }
+
+    private void open(Connection connection) {
+        add(connection);
+        connection.setOutbound(node.openChannel(connection));
     }
 
     /** Closes the connection to a peer after everything sent before. */

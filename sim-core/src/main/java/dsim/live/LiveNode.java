@@ -236,7 +236,7 @@ final class LiveNode implements Context<Object, Object> {
     }
 
     /** Connects to the peer's socket. */
-    OutboundChannel connect(Connection connection) {
+    OutboundChannel openChannel(Connection connection) {
         return io.connect(this, connection);
     }
 
@@ -318,13 +318,18 @@ final class LiveNode implements Context<Object, Object> {
                 () -> {
                     Object timer = timers.remove(number);
                     if (timer != null) {
-                        timerNumbers.remove(timer);
+                        timerNumbers.remove(timer, number);
                         log.effect(() -> "timer " + timer + " fires");
                         log.emit(Kind.TIMER, timer);
                         invoke(timer, each -> each.onTimer(timer));
                     }
                 },
                 () -> new Input.Timer(number));
+    }
+
+    /** Forgets the timer of a connection that has ended. */
+    void forgetTimer(long number) {
+        timers.remove(number);
     }
 
     private ByteString recorded(ByteBuffer bytes) {
@@ -452,6 +457,18 @@ final class LiveNode implements Context<Object, Object> {
             datagramCodecs.keySet().remove(datagramCodecs.keySet().iterator().next());
         }
         return codec;
+    }
+
+    @Override
+    public void connect(Address peer, Object timer) {
+        if (transport.kind() == Transport.Kind.STREAM) {
+            close(peer);
+            log.effect(() -> "connects to " + peer);
+            timers.put(++timersSet, timer);
+            connections.connect(peer, timersSet);
+        } else {
+            setTimer(timer, Duration.ZERO);
+        }
     }
 
     @Override

@@ -25,6 +25,11 @@ record MixedRouter(Router direct, StreamRouter streams, SocketRouter sockets) im
     }
 
     @Override
+    public void connect(SimNode node, Address to, Object timer) {
+        (sockets.carries(node, to) ? sockets : direct).connect(node, to, timer);
+    }
+
+    @Override
     public void close(SimNode node, Address peer) {
         direct.close(node, peer);
         sockets.close(node, peer);

@@ -790,6 +790,40 @@ public abstract class HostContract {
         }
     }
 
+    @Test
+    void firesATimerOnlyForAConnectionThatOpens() {
+        stage.join("a", FOREIGN);
+        Address b = stage.join("b", FOREIGN);
+        Address absent = stage.absent();
+        stage.play("a", context -> new Script(context) {
+            @Override
+            public void onStart() {
+                context.connect(absent, new Wait("absent"));
+            }
+
+            @Override
+            public void onDisconnect(Address peer, DisconnectReason why) {
+                context.connect(b, new Wait("replaced"));
+                context.connect(b, new Wait("open"));
+            }
+
+            @Override
+            public void onTimer(Wait timer) {
+                context.send(b, ROUND);
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                enough();
+            }
+        });
+        stage.play("b", counting());
+
+        run();
+
+        assertEquals("REFUSED open! 2", story("a"));
+    }
+
     // ---- malformed messages
 
     @Test

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dsim.algorithm.Revision;
 import dsim.codec.Transport;
 import dsim.fault.FaultKind;
@@ -13,7 +14,10 @@ import dsim.network.TcpModel;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Language;
+import dsim.sim.Encoding;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A revision that concerns the runs of a scenario.
@@ -56,6 +60,9 @@ public record Correction(String owner, Revision revision) {
             "an id may be the number of its node, or belong to a dead node that never led",
             ImmutableSet.of("leader-agreed"));
 
+    private static final Revision OWN_CODECS = new Revision(
+            18, "the end of a connection does not disturb the decoding of the next one", ImmutableSet.of());
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -91,7 +98,8 @@ public record Correction(String owner, Revision revision) {
             AMBIGUOUS_LEADER,
             new Revision(15, "if nothing more can happen, an open deadline is missed", ImmutableSet.of("eventually")),
             EXCUSES,
-            NUMBERED_LEADERS);
+            NUMBERED_LEADERS,
+            OWN_CODECS);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -115,6 +123,7 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(MOVED_DEADLINES) || movesDeadlines(scenario))
                 .filter(each -> !each.revision.equals(AMBIGUOUS_LEADER) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(NUMBERED_LEADERS) || scenario.hasPrograms())
+                .filter(each -> !each.revision.equals(OWN_CODECS) || encodes(scenario, Transport.Kind.STREAM))
                 .filter(each -> !each.revision.equals(EXCUSES)
                         || movesDeadlines(scenario)
                         || FaultPeriod.mayEndEarly(scenario.faults()))
@@ -138,6 +147,19 @@ public record Correction(String owner, Revision revision) {
 
     private static boolean movesDeadlines(Scenario scenario) {
         return scenario.withDrawnFaults().faults().entries().stream().anyMatch(FaultSchedule.Entry::isRandom);
+    }
+
+    /** Whether actors may exchange messages of this kind as bytes. */
+    private static boolean encodes(Scenario scenario, Transport.Kind kind) {
+        Set<Transport<?>> transports = Sets.newIdentityHashSet();
+        actorTransports(scenario).filter(transport -> transport.kind() == kind).forEach(transports::add);
+        return transports.size() > (scenario.network().bytes() == Encoding.ALWAYS ? 0 : 1);
+    }
+
+    private static Stream<Transport<?>> actorTransports(Scenario scenario) {
+        return scenario.groups().stream()
+                .filter(group -> !group.runsPrograms())
+                .map(group -> group.program().transport());
     }
 
     private static boolean hasJava(Scenario scenario) {

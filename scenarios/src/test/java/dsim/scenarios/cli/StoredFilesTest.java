@@ -152,12 +152,16 @@ class StoredFilesTest {
                 "price-file",
                 "gossip-lab",
                 "chord-lab",
-                "cristian-lab",
                 "berkeley-lab",
                 "election-under-loss"
             })
     void ofTheEleventhReleaseReplayAsIdentical(String name) {
         shell.run("replay", ELEVENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    @Test
+    void nameTheCorrectionOfAnswersThatWereDecodedAsRequests() {
+        shell.run("replay", ELEVENTH + "/cristian-lab").assertSays(ExitCode.DIVERGED, "dsim, revision 18");
     }
 
     @ParameterizedTest
