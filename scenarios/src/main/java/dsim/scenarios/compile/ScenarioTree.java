@@ -83,6 +83,7 @@ final class ScenarioTree {
         mapping.remove(ScenarioFormat.USE);
         Optional<Tree.Mapping> whole = use.isPresent() ? united(mapping, use.get(), file, users) : Optional.of(mapping);
         whole.ifPresent(NetworkFormat::expandPreset);
+        whole.ifPresent(StartType::expand);
         return whole;
     }
 
@@ -172,8 +173,12 @@ final class ScenarioTree {
             diagnostics.open(origin);
             diagnostics.problem(place, "'use' is allowed in files only");
         } else {
-            put(steps.get(), origin, pathAndValue.substring(equals + 1), scenario);
+            TreePath meant = StartType.keysOfMember(path, scenario)
+                    .map(keys -> TreePath.of(keys, place))
+                    .orElseGet(steps::get);
+            put(meant, origin, pathAndValue.substring(equals + 1), scenario);
             NetworkFormat.expandPreset(scenario);
+            StartType.expand(scenario);
             keepOneEnd(path, scenario);
         }
     }

@@ -59,7 +59,13 @@ final class NodeRemoval {
                 .mapToObj(number -> group.name() + number)
                 .collect(Collectors.joining(", "));
         String path = "nodes." + group.name();
-        return draft.with(path + ".count", String.valueOf(count))
+        ScenarioDraft edited = draft;
+        for (int place : group.start().exceptions().keySet()) {
+            if (!left.contains(place + 1)) {
+                edited = edited.with(path + ".start." + group.name() + (place + 1), "");
+            }
+        }
+        return edited.with(path + ".count", String.valueOf(count))
                 .with(path + ".without", without.isEmpty() ? "" : "[" + without + "]");
     }
 

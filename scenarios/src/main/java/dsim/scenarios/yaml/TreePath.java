@@ -1,6 +1,7 @@
 package dsim.scenarios.yaml;
 
 import com.google.common.collect.ImmutableList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,6 +50,12 @@ public final class TreePath {
         return Optional.of(new TreePath(steps.build()));
     }
 
+    /** A path of keys, whose errors all point at one place. */
+    public static TreePath of(List<String> keys, SourceRange place) {
+        return new TreePath(
+                keys.stream().map(key -> new Step(key, -1, place)).collect(ImmutableList.toImmutableList()));
+    }
+
     private static SourceRange part(SourceRange place, String text, int from, int to) {
         return new SourceRange(
                 place.origin(),
@@ -63,7 +70,7 @@ public final class TreePath {
         return steps.get(0).key();
     }
 
-    /** Sets a value in a scenario and creates missing mappings on the way; an empty value removes the entry. */
+    /** Sets a value in a scenario and creates missing mappings on the way; an empty value removes the entry. The index after the last entry of a list appends. */
     public void put(Tree.Mapping scenario, Optional<Tree> value, Diagnostics diagnostics) {
         put(Optional.of(scenario), 0, value, diagnostics);
     }
@@ -114,10 +121,19 @@ public final class TreePath {
 
     private Optional<Tree> putItem(
             Optional<Tree> now, Step step, int depth, Optional<Tree> value, Diagnostics diagnostics) {
-        if (now.isEmpty()
-                || !(now.get() instanceof Tree.Listing listing)
-                || step.index() >= listing.items().size()) {
-            diagnostics.problem(step.place(), "no such entry: indexes start at [0]");
+        if (!(now.orElseGet(() -> new Tree.Listing(step.place())) instanceof Tree.Listing listing)) {
+            diagnostics.problem(step.place(), "no such entry: this value is not a list");
+            return now;
+        }
+        int size = listing.items().size();
+        boolean isWholeEntry = value.isPresent() && depth == steps.size() - 1;
+        if (step.index() == size && isWholeEntry) {
+            listing.items().add(value.orElseThrow());
+            return Optional.of(listing);
+        } else if (step.index() >= size) {
+            diagnostics.problem(
+                    step.place(),
+                    "no such entry: indexes start at [0]" + (isWholeEntry ? ", and [" + size + "] adds an entry" : ""));
             return now;
         }
         put(Optional.of(listing.items().get(step.index())), depth + 1, value, diagnostics)
