@@ -1,6 +1,8 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Section;
@@ -11,10 +13,10 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.Stages;
+import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -48,6 +50,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,6 +70,7 @@ final class HuntCommand implements Callable<Integer> {
     private static final String ALL_SEEDS = "1.." + ManyRunsOptions.RUNS_MAX;
 
     private final Console console;
+    private final Supplier<ChangedScenario> changed;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -91,13 +95,14 @@ final class HuntCommand implements Callable<Integer> {
 
     HuntCommand(Console console) {
         this.console = console;
+        this.changed = Suppliers.memoize(() -> options.scenario(console));
     }
 
     @Override
     public Integer call() throws InterruptedException {
         options.check(console);
-        Overrides overrides = search.overrides(console, options.set());
-        ParseResult reading = new ScenarioSource(console).valid(options.nameOrFile(), overrides);
+        Overrides overrides = search.overrides(console, changed.get().settings());
+        ParseResult reading = changed.get().valid(overrides);
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
         Sweep range = OptionValues.seeds(
@@ -129,7 +134,8 @@ final class HuntCommand implements Callable<Integer> {
             }
             Document ofSeeds = failureAsWritten(seedSearch, reading, stages, interruption)
                     .orElseGet(() -> report(seedSearch, draft, reading.setAside(), stages, interruption));
-            Document document = PlanAlone.untestedIn(reading).addTo(ofSeeds, search.wayToAllKinds());
+            Document document = PlanAlone.untestedIn(reading)
+                    .addTo(ofSeeds.with(changed.get().resizedGroups()), search.wayToAllKinds());
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
@@ -164,9 +170,10 @@ final class HuntCommand implements Callable<Integer> {
         }
         List<String> run = List.of("run", options.nameOrFile(), "--seed", seed.toString());
         return console.call()
-                .with(SearchOptions.withSettings(
-                        SearchOptions.withSettings(run, options.set()),
-                        hunt.plan().settings()));
+                .with(ImmutableList.copyOf(Iterables.concat(
+                        run,
+                        changed.get().argumentsBefore(hunt.plan().settings()),
+                        hunt.plan().arguments())));
     }
 
     /** Writes the first failing or open scenario, and makes the further runs that the report needs. */
@@ -264,7 +271,7 @@ final class HuntCommand implements Callable<Integer> {
                         && scenario.groups().stream().mapToInt(Group::size).sum() > 1
                 ? Optional.of(
                         "on the default network, nearly all messages take less than 1 ms. To try more orders of them, add"
-                                + " --set network.latency=1ms..20ms")
+                                + " --latency 1ms..20ms")
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dsim.algorithm.MetricDefinition;
@@ -16,18 +17,18 @@ import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ChangeOptions;
+import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.compile.Changes;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -55,6 +56,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,6 +73,7 @@ final class RunCommand implements Callable<Integer> {
     private static final int LOG_INDENT = 46;
 
     private final Console console;
+    private final Supplier<ChangedScenario> changed;
 
     @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
     private String nameOrFile = "";
@@ -79,7 +82,7 @@ final class RunCommand implements Callable<Integer> {
     private SharedOption seed = SharedOption.seed("The seed, such as 42, 0x2a or su:1234567.");
 
     @Mixin
-    private SetOption set = new SetOption();
+    private ChangeOptions changeOptions = new ChangeOptions();
 
     @Option(
             names = "--until",
@@ -115,6 +118,7 @@ final class RunCommand implements Callable<Integer> {
 
     RunCommand(Console console) {
         this.console = console;
+        this.changed = Suppliers.memoize(() -> changeOptions.of(console, new ScenarioSource(console), nameOrFile));
     }
 
     @Override
@@ -131,9 +135,9 @@ final class RunCommand implements Callable<Integer> {
         if (seed.text().filter(String::isBlank).isPresent()) {
             throw new UsageException("--seed needs a number such as 42, 0x2a or su:1234567");
         }
-        Overrides overrides = set.overrides(console, seed.text());
-        ParseResult reading = new ScenarioSource(console).valid(nameOrFile, overrides);
+        ParseResult reading = changed.get().valid(changed.get().overrides(seed.text()));
         Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
+        end.ifPresent(changed.get()::warnOfFaultsAfter);
         Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);
@@ -150,7 +154,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private Changes changes() {
-        return Changes.in(OptionValues.overrides(set.values(), until));
+        return Changes.in(OptionValues.overrides(changed.get().settings(), until));
     }
 
     private boolean isLogOnOut() {
@@ -186,7 +190,8 @@ final class RunCommand implements Callable<Integer> {
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
                 : place.keep(RunRecord.of(plan, result), changes(), reading.setAside(), result, wallMillis, events);
-        List<String> warnings = Lists.transform(reading.warnings(), Diagnostic::sentence);
+        List<String> warnings = new ArrayList<>(Lists.transform(reading.warnings(), Diagnostic::sentence));
+        warnings.addAll(changed.get().warnings());
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
         print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, Untested.of(reading));
         if (files.isAsked() && interruption.isWanted()) {
@@ -242,7 +247,7 @@ final class RunCommand implements Callable<Integer> {
     private RunReport report(RunResult result, RunTimeline timeline, List<String> warnings) {
         return new RunReport(result)
                 .warnings(warnings)
-                .overrides(OptionValues.overrides(console, set.values(), seed.text(), until))
+                .overrides(OptionValues.overrides(console, changed.get().settings(), seed.text(), until))
                 .charts(timeline);
     }
 
@@ -270,8 +275,9 @@ final class RunCommand implements Callable<Integer> {
     private ImmutableList<String> again(String... more) {
         ImmutableList.Builder<String> again = ImmutableList.builder();
         again.add("run", nameOrFile);
-        OptionValues.seed(console, set.values(), seed.text()).ifPresent(given -> again.add("--seed", given));
-        set.values().forEach(given -> again.add("--set", given));
+        OptionValues.seed(console, changed.get().settings(), seed.text())
+                .ifPresent(given -> again.add("--seed", given));
+        again.addAll(changed.get().arguments());
         until.ifPresent(given -> again.add("--until", given));
         return again.add(more).build();
     }

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -16,9 +17,9 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
@@ -51,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,13 +69,14 @@ final class SweepCommand implements Callable<Integer> {
     private static final String SEEDS_WITH_TARGET = "1..1000";
     private static final int POINTS_MAX = 10_000;
     private final Console console;
+    private final Supplier<ChangedScenario> changed;
 
     @Option(
             names = "--vary",
             paramLabel = "PATH=A,B,C",
             description =
                     "Runs with each of these values, such as nodes.p.count=4,8,16 (default: those in the file). Several"
-                            + " options make a grid.")
+                            + " options make a grid. --nodes, --loss and --latency also take such lists.")
     private List<String> vary = new ArrayList<>();
 
     @Mixin
@@ -117,6 +120,7 @@ final class SweepCommand implements Callable<Integer> {
 
     SweepCommand(Console console) {
         this.console = console;
+        this.changed = Suppliers.memoize(() -> options.scenario(console));
     }
 
     @Override
@@ -125,16 +129,15 @@ final class SweepCommand implements Callable<Integer> {
             throw new UsageException("--json cannot be combined with --md");
         }
         options.check(console);
-        ScenarioSource source = new ScenarioSource(console);
-        Overrides overrides = new Overrides(options.set(), Optional.empty(), console.environment());
-        return execute(plan(source.valid(options.nameOrFile(), overrides).orThrow(), source));
+        return execute(plan(
+                changed.get().valid(changed.get().overrides(Optional.empty())).orThrow()));
     }
 
     // ---- plan
 
-    private SweepPlan plan(Scenario scenario, ScenarioSource source) {
+    private SweepPlan plan(Scenario scenario) {
         ImmutableMap<String, ImmutableList<String>> varied =
-                vary.isEmpty() ? scenario.sweep().map(Sweep::vary).orElse(ImmutableMap.of()) : varied();
+                changed.get().varied(varied(), scenario.sweep().map(Sweep::vary).orElse(ImmutableMap.of()));
         ImmutableList<ImmutableMap<String, String>> grid = grid(varied);
         SeedList all = seeds(scenario);
         if (all.size() > ManyRunsOptions.RUNS_MAX / grid.size()) {
@@ -143,8 +146,9 @@ final class SweepCommand implements Callable<Integer> {
         }
         ImmutableList.Builder<SweepPoint> points = ImmutableList.builder();
         Optional<Duration> end = end();
+        end.ifPresent(changed.get()::warnOfFaultsAfter);
         for (ImmutableMap<String, String> values : grid) {
-            ParseResult reading = source.valid(options.nameOrFile(), overrides(values));
+            ParseResult reading = changed.get().valid(overrides(values));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
             untested = untested.and(PlanAlone.untestedIn(reading));
 
@@ -159,7 +163,8 @@ final class SweepCommand implements Callable<Integer> {
 
     /** The overrides for one point. The seed of the file is ignored, since the sweep sets its own. */
     private Overrides overrides(ImmutableMap<String, String> values) {
-        Overrides overrides = new Overrides(options.set(), Optional.of("1"), ImmutableMap.of()).withSet("sweep=");
+        Overrides overrides =
+                new Overrides(changed.get().settings(), Optional.of("1"), ImmutableMap.of()).withSet("sweep=");
         for (Map.Entry<String, String> value : values.entrySet()) {
             overrides = overrides.withSet("--vary " + value.getKey() + "=" + value.getValue());
         }
@@ -297,8 +302,11 @@ final class SweepCommand implements Callable<Integer> {
             } catch (UncheckedIOException e) {
                 throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
-            SweepReport report =
-                    new SweepReport(result, OptionValues.overrides(options.set(), until), !vary.isEmpty(), this::again);
+            SweepReport report = new SweepReport(
+                    result,
+                    OptionValues.overrides(changed.get().settings(), until),
+                    !vary.isEmpty() || changed.get().varies(),
+                    this::again);
             Document document = untested.addTo(report.document());
             print(document, result, path);
             Optional<String> unknown = result.unknownPart().filter(any -> result.isComplete());
@@ -327,18 +335,19 @@ final class SweepCommand implements Callable<Integer> {
     }
 
     /** The command that reproduces one run. */
-    private dsim.document.Command again(ImmutableList<String> seedAndValues) {
+    private dsim.document.Command again(String seed, List<String> settings) {
         return console.call()
                 .with(ImmutableList.<String>builder()
                         .add("run", options.nameOrFile())
-                        .addAll(common())
-                        .addAll(seedAndValues)
+                        .addAll(common(changed.get().argumentsBefore(settings)))
+                        .add("--seed", seed)
+                        .addAll(changed.get().argumentsOf(settings))
                         .build());
     }
 
-    private ImmutableList<String> common() {
+    private ImmutableList<String> common(List<String> changes) {
         ImmutableList.Builder<String> common = ImmutableList.builder();
-        options.set().forEach(given -> common.add("--set", given));
+        common.addAll(changes);
         until.ifPresent(given -> common.add("--until", given));
         return common.build();
     }
@@ -351,6 +360,6 @@ final class SweepCommand implements Callable<Integer> {
         seedsFrom.ifPresent(given -> arguments.add("--seeds-from", given));
         column.ifPresent(given -> arguments.add("--column", given));
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));
-        return arguments.addAll(common()).build();
+        return arguments.addAll(common(changed.get().argumentsOfSweep())).build();
     }
 }

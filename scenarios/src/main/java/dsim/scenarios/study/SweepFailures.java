@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  *
  * @param command creates the command line of a single run from its seed and values
  */
-record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> command) {
+record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> command) {
 
     private static final int LISTED_MAX = 10;
     private static final int SEEDS_MAX = 5;
@@ -196,12 +196,11 @@ record SweepFailures(SweepPlan plan, Function<ImmutableList<String>, Command> co
     }
 
     private Command replay(Run run) {
-        ImmutableList.Builder<String> arguments =
-                ImmutableList.<String>builder().add("--seed", seed(run));
-        run.at().point().values().forEach((path, value) -> arguments.add("--set", path + "=" + value));
+        List<String> settings = new ArrayList<>();
+        run.at().point().values().forEach((path, value) -> settings.add(path + "=" + value));
         if (run.summary().isDecidedByPlan()) {
-            arguments.addAll(run.at().point().alone().arguments());
+            settings.addAll(run.at().point().alone().settings());
         }
-        return command.apply(arguments.build());
+        return command.apply(seed(run), settings);
     }
 }

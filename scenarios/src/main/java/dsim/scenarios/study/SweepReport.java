@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -61,7 +62,7 @@ public final class SweepReport {
     private final SweepResult result;
     private final Scenario scenario;
     private final ImmutableList<Fact> overrides;
-    private final Function<ImmutableList<String>, Command> command;
+    private final BiFunction<String, List<String>, Command> command;
     private final ImmutableMap<String, String> units;
     private final boolean isVariedByOption;
     private final SweepLabels labels;
@@ -148,7 +149,7 @@ public final class SweepReport {
             SweepResult result,
             ImmutableList<Fact> overrides,
             boolean isVariedByOption,
-            Function<ImmutableList<String>, Command> command) {
+            BiFunction<String, List<String>, Command> command) {
         this.result = result;
         this.isVariedByOption = isVariedByOption;
         this.overrides = overrides;

@@ -61,7 +61,7 @@ class SlipsTest {
     @ParameterizedTest
     @CsvSource({
         "run bully-leader-crash --set loss=5%, dsim run bully-leader-crash --set network.loss=5%",
-        "run bully-leader-crash --nodes 10, dsim run bully-leader-crash --set nodes.p.count=10",
+        "run bully-leader-crash --count 10, dsim run bully-leader-crash --set nodes.p.count=10",
         "run bully-leader-crash --probe-every=2s, dsim run bully-leader-crash --set nodes.p.params.probe-every=2s",
         "measure gossip, dsim measure alpha",
         "run lab.py, dsim new python lab",

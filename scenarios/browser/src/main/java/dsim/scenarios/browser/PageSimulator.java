@@ -1,5 +1,6 @@
 package dsim.scenarios.browser;
 
+import dsim.scenarios.compile.ShortOption;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -95,7 +96,7 @@ public final class PageSimulator {
             String name, String yaml, ImmutableMap<String, String> settings, String source, ParseResult parsed) {
         Scenario scenario = parsed.orThrow();
         Changes changes = Changes.in(new Changes(settings).asOverrides());
-        Command command = source.isEmpty() ? command(name + ".yaml", ImmutableMap.of()) : command(source, settings);
+        Command command = source.isEmpty() ? command(name + ".yaml", yaml, ImmutableMap.of()) : command(source, yaml, settings);
         DrawnRun drawn = DrawnRun.of(scenario, progress(scenario));
         Document report = Untested.of(parsed.setAside())
                 .addTo(drawn.report()
@@ -129,10 +130,11 @@ public final class PageSimulator {
         return head + "\n" + new String(SpaceTimePage.data(drawn.diagram()), StandardCharsets.ISO_8859_1);
     }
 
-    private static Command command(String source, ImmutableMap<String, String> settings) {
+    private static Command command(String source, String yaml, ImmutableMap<String, String> settings) {
+Tree.Mapping scenario = ScenarioReader.merged(source, ResourceLoader.only(source, yaml.getBytes(StandardCharsets.UTF_8)), Overrides.none()).orElseThrow();
         ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
         settings.forEach((path, value) ->
-                words.addAll(path.equals("seed") ? List.of("--seed", value) : List.of("--set", path + "=" + value)));
+                words.addAll(path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
         return new Command(words.build());
     }
 

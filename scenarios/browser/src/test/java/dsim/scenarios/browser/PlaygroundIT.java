@@ -43,7 +43,7 @@ class PlaygroundIT extends WithVisitor {
         String inBrowser = visitor.read(shown);
         String command = visitor.read("text('.what-if code')");
 
-        assertEquals("dsim run bully-leader-crash --set network.loss=20% --set nodes.p.count=9 --seed 43", command);
+        assertEquals("dsim run bully-leader-crash --loss 20% --nodes 9 --seed 43", command);
         assertEquals(3, visitor.all(".what-if tr").size());
         visitor.open(command.substring("dsim ".length()));
         assertEquals(inBrowser, visitor.read(shown));

@@ -1,14 +1,16 @@
 package dsim.scenarios.cli.live;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ChangeOptions;
+import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.live.LivePlan;
@@ -21,6 +23,7 @@ import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +40,7 @@ public final class LiveRunCommand implements Callable<Integer> {
     private static final Pattern SETTING_OF_NETWORK = Pattern.compile("(network|nodes\\.[^.=]+\\.(up|down))[.=]");
 
     private final Console console;
+    private final Supplier<ChangedScenario> changed;
 
     @Mixin
     private LiveOptions options = new LiveOptions();
@@ -48,37 +52,37 @@ public final class LiveRunCommand implements Callable<Integer> {
     private String nameOrFile = "";
 
     @Mixin
-    private SetOption set = new SetOption();
+    private ChangeOptions changeOptions = new ChangeOptions();
 
-    @Option(names = "--as-planned", description = "Sends the scenario's workload, and carries out its faults.")
+    @Option(
+            names = "--as-planned",
+            description =
+                    "Sends the scenario's workload, and carries out its faults. --crash and --partition imply this option.")
     private boolean isAsPlanned;
 
     @Option(
             names = "--with-network",
             description =
-                    "Gives datagrams the scenario's loss, latency and duplicates. A --set of the network implies this option, and so do faults of links with --as-planned.")
+                    "Gives datagrams the scenario's loss, latency and duplicates. A change of the network implies this option, and so do faults of links with --as-planned.")
     private boolean isNetworkAsked;
 
     public LiveRunCommand(Console console) {
         this.console = console;
+        this.changed = Suppliers.memoize(() -> changeOptions.of(console, ScenarioSource.live(console), nameOrFile));
     }
 
     @Override
     public Integer call() {
-        Overrides overrides = set.overrides(console, options.givenSeed());
-        ScenarioSource source = new ScenarioSource(console);
-        ParseResult reading = source.valid(source.readLive(nameOrFile, overrides));
+        Overrides overrides = changed.get().overrides(options.givenSeed());
+        ParseResult reading = changed.get().valid(overrides);
+        isAsPlanned |= changed.get().addsFaults();
+        options.atMost().ifPresent(changed.get()::warnOfFaultsAfter);
         Scenario scenario = reading.orThrow();
         Optional<Duration> atMost = options.atMost().or(() -> scenario.stop().at());
         LivePlan plan = isAsPlanned ? asPlanned(reading) : plan(reading);
         ImmutableList<String> unchecked = plan.checksOfFaults(scenario);
         if (!unchecked.isEmpty()) {
-            ImmutableList<String> values = ImmutableList.<String>builder()
-                    .addAll(set.values())
-                    .add("expect=" + plan.checksWithoutFaults(scenario))
-                    .build();
-            plan = plan(source.valid(
-                    source.readLive(nameOrFile, new Overrides(values, options.givenSeed(), console.environment()))));
+            plan = plan(changed.get().valid(overrides.withSet("expect=" + plan.checksWithoutFaults(scenario))));
         }
         LiveSession session = new LiveSession(console, options, files);
         if (!isAsPlanned
@@ -87,7 +91,7 @@ public final class LiveRunCommand implements Callable<Integer> {
             session.suggest(console.call().with(argumentsAsPlanned()));
         }
         ScenarioChanges changes = new ScenarioChanges(
-                OptionValues.overrides(console, set.values(), options.givenSeed(), Optional.empty()),
+                OptionValues.overrides(console, changed.get().settings(), options.givenSeed(), Optional.empty()),
                 unchecked,
                 reading.setAside());
         return session.ofUsersScenario(changes).note(ignored(plan, scenario)).run(plan, atMost);
@@ -95,7 +99,7 @@ public final class LiveRunCommand implements Callable<Integer> {
 
     private LivePlan plan(ParseResult reading) {
         boolean needsNetwork = isNetworkAsked
-                || set.values().stream()
+                || changed.get().settings().stream()
                         .anyMatch(value -> SETTING_OF_NETWORK.matcher(value).lookingAt())
                 || (isAsPlanned && LivePlan.hasFaultsOfNetwork(reading.orThrow()));
         return needsNetwork ? LivePlan.of(reading).withNetwork() : LivePlan.of(reading);
@@ -117,7 +121,7 @@ public final class LiveRunCommand implements Callable<Integer> {
     private ImmutableList<String> argumentsAsPlanned() {
         ImmutableList.Builder<String> arguments =
                 ImmutableList.<String>builder().add("live", "run", nameOrFile);
-        set.values().forEach(value -> arguments.add("--set", value));
+        arguments.addAll(changed.get().arguments());
         options.givenSeed().ifPresent(seed -> arguments.add("--seed", seed));
         if (isNetworkAsked) {
             arguments.add("--with-network");

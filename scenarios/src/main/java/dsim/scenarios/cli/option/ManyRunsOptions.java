@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.option;
 
-import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import picocli.CommandLine.Mixin;
@@ -16,7 +15,7 @@ public final class ManyRunsOptions {
     private String nameOrFile = "";
 
     @Mixin
-    private SetOption set = new SetOption();
+    private ChangeOptions changeOptions = new ChangeOptions();
 
     @Mixin
     private ExecutorOptions executor = new ExecutorOptions();
@@ -38,9 +37,9 @@ public final class ManyRunsOptions {
         return nameOrFile;
     }
 
-    /** The arguments of {@code --set}. */
-    public ImmutableList<String> set() {
-        return set.values();
+    /** The scenario with the changes of the command line. */
+    public ChangedScenario scenario(Console console) {
+        return changeOptions.of(console, new ScenarioSource(console), nameOrFile);
     }
 
     public ExecutorOptions executor() {

@@ -12,6 +12,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.FileBytes;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Suggestions;
+import dsim.scenarios.yaml.Tree;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Finds the scenario that the command line names: a shipped one by its name, any other by its file. */
@@ -29,6 +32,7 @@ public final class ScenarioSource {
     private static final String STDIN = "stdin";
 
     private final Console console;
+    private final boolean isLive;
 
     /** The content of pipes, which can be read only once. */
     private final Map<String, byte[]> piped = new HashMap<>();
@@ -36,35 +40,56 @@ public final class ScenarioSource {
     private boolean hasWarned;
 
     public ScenarioSource(Console console) {
+        this(console, false);
+    }
+
+    private ScenarioSource(Console console, boolean isLive) {
         this.console = console;
+        this.isLive = isLive;
+    }
+
+    /** A source of scenarios to be run on real sockets. */
+    public static ScenarioSource live(Console console) {
+        return new ScenarioSource(console, true);
     }
 
     /**
-     * Reads a scenario to be simulated.
+     * Reads a scenario.
      *
      * @throws UsageException if the scenario does not exist
      */
     public ParseResult read(String nameOrFile, Overrides overrides) {
-        return read(nameOrFile, overrides, new ScenarioReader(console.algorithms()));
+        ScenarioReader simulated = new ScenarioReader(console.algorithms());
+        ScenarioReader reader = isLive ? simulated.live(ImmutableMap.of()) : simulated;
+        return open(nameOrFile, (file, files) -> reader.read(file, files, overrides));
     }
 
     /**
-     * Reads a scenario to be run on real sockets.
+     * Reads a scenario without checking its keys.
      *
-     * @throws UsageException if the scenario does not exist
+     * @throws UsageException if the scenario does not exist, or is not readable YAML
      */
-    public ParseResult readLive(String nameOrFile, Overrides overrides) {
-        return read(nameOrFile, overrides, new ScenarioReader(console.algorithms()).live(ImmutableMap.of()));
+    Tree.Mapping merged(String nameOrFile, Overrides overrides) {
+        Optional<Tree.Mapping> tree = open(nameOrFile, (file, files) -> ScenarioReader.merged(file, files, overrides));
+        if (tree.isEmpty()) {
+            valid(read(nameOrFile, overrides));
+        }
+        return tree.orElseThrow();
     }
 
     /**
-     * Reads a scenario to be simulated, and reports its errors. Warnings are reported for the first one only.
+     * Reads a scenario, and reports its errors. Warnings are reported for the first one only.
      *
      * @throws UsageException if the scenario does not exist or is invalid
      */
     public ParseResult valid(String nameOrFile, Overrides overrides) {
+        return valid(nameOrFile, overrides, read(nameOrFile, overrides));
+    }
+
+    /** Like {@link #valid(String, Overrides)}, for a scenario that has been read already. */
+    ParseResult valid(String nameOrFile, Overrides overrides, ParseResult reading) {
         try {
-            return valid(read(nameOrFile, overrides));
+            return valid(reading);
         } catch (UsageException e) {
             throw overrides.set().stream()
                     .map(set -> set.split("=", 2))
@@ -91,10 +116,10 @@ public final class ScenarioSource {
         return reading;
     }
 
-    private ParseResult read(String nameOrFile, Overrides overrides, ScenarioReader reader) {
+    private <T> T open(String nameOrFile, BiFunction<String, ResourceLoader, T> reader) {
         ResourceLoader folder = console.inputs().loader(console.directory());
         if (console.algorithms().scenarios().has(nameOrFile)) {
-            return reader.read(nameOrFile + ".yaml", name -> shippedOrOwn(name, folder), overrides);
+            return reader.apply(nameOrFile + ".yaml", name -> shippedOrOwn(name, folder));
         }
         Path file = console.directory().resolve(nameOrFile);
         if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
@@ -104,7 +129,7 @@ public final class ScenarioSource {
                             .bytes());
             ResourceLoader pipe =
                     ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes), console.inputs()::read);
-            return InputFile.parsed(nameOrFile, () -> reader.read(STDIN, pipe, overrides));
+            return InputFile.parsed(nameOrFile, () -> reader.apply(STDIN, pipe));
         } else if (Files.isDirectory(file)) {
             throw ArgumentHints.ofDirectory(console, nameOrFile, file, scenariosIn(file));
         } else if (!Files.isRegularFile(file)) {
@@ -117,7 +142,7 @@ public final class ScenarioSource {
                             .toString()));
         }
         ArgumentHints.refuseOtherKinds(console, nameOrFile, file);
-        return InputFile.parsed(nameOrFile, () -> reader.read(nameOrFile, folder, overrides));
+        return InputFile.parsed(nameOrFile, () -> reader.apply(nameOrFile, folder));
     }
 
     /** With {@code --set}, a shipped scenario can name one of the user's files. */

@@ -1,0 +1,103 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.ShortOption;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options that change a scenario: {@code --set}, and its {@linkplain ShortOption short forms}. */
+public final class ChangeOptions {
+
+    /** One use of a short option. */
+    record Given(ShortOption option, String value) {
+
+        boolean isFault() {
+            return option == ShortOption.CRASH || option == ShortOption.PARTITION;
+        }
+
+        @Override
+        public String toString() {
+            return option.flag() + " " + value;
+        }
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "[GROUP=]N",
+            description = "The size of a group (default: the largest group).")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(names = "--loss", paramLabel = "SHARE", description = "The share of lost messages, such as 10%%.")
+    private List<String> loss = new ArrayList<>();
+
+    @Option(names = "--latency", paramLabel = "TIME", description = "The one-way delay, such as 300ms or 5ms..1s.")
+    private List<String> latency = new ArrayList<>();
+
+    @Option(
+            names = "--crash",
+            paramLabel = "NODES@TIME",
+            description = "Adds a crash. p3@5s+10s restarts p3 after 10 s.")
+    private List<String> crashes = new ArrayList<>();
+
+    @Option(
+            names = "--partition",
+            paramLabel = "NODES@TIME",
+            description = "Cuts nodes off from all others: p1,p2@30s+5s.")
+    private List<String> partitions = new ArrayList<>();
+
+    @Mixin
+    private SetOption set = new SetOption();
+
+    /**
+     * Applies the options to a scenario.
+     *
+     * @throws UsageException if an option is invalid, or contradicts another one
+     */
+    public ChangedScenario of(Console console, ScenarioSource source, String nameOrFile) {
+        return new ChangedScenario(
+                console,
+                source,
+                nameOrFile,
+                set.values(),
+                given(),
+                Objects.requireNonNull(command).commandLine().getCommandSpec().findOption("--vary") != null);
+    }
+
+    /** The short options in the order of the command line, which is also the order of faults at the same time. */
+    private List<Given> given() {
+        Map<ShortOption, Iterator<String>> values = ImmutableMap.of(
+                ShortOption.NODES,
+                nodes.iterator(),
+                ShortOption.LOSS,
+                loss.iterator(),
+                ShortOption.LATENCY,
+                latency.iterator(),
+                ShortOption.CRASH,
+                crashes.iterator(),
+                ShortOption.PARTITION,
+                partitions.iterator());
+        List<Given> given = new ArrayList<>();
+        for (OptionSpec matched :
+                Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+            values.forEach((option, next) -> {
+                if (option.flag().equals(matched.longestName())) {
+                    given.add(new Given(option, next.next()));
+                }
+            });
+        }
+        return given;
+    }
+}

@@ -1,0 +1,118 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.scenarios.compile.ShortFault;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** How the faults of the command line fit into the plan of a scenario. */
+final class FaultPlan {
+
+    private static final int QUOTED_MAX = 3;
+
+    private FaultPlan() {}
+
+    static List<String> faults(Tree.Mapping scenario) {
+        return scenario.mappingsIn("faults").values().stream().map(FlowText::of).toList();
+    }
+
+    /** Says which faults a new list has replaced. Whoever empties the list knows that the faults are gone. */
+    static Optional<String> replaced(Tree.Mapping written, Tree.Mapping changed) {
+        List<String> now = faults(changed);
+        List<String> gone =
+                faults(written).stream().filter(fault -> !now.contains(fault)).toList();
+        return gone.isEmpty() || now.isEmpty()
+                ? Optional.empty()
+                : Optional.of("--set has replaced the scenario's own " + (gone.size() == 1 ? "fault " : "faults ")
+                        + String.join(", ", Iterables.limit(gone, QUOTED_MAX))
+                        + (gone.size() > QUOTED_MAX ? " and others" : "")
+                        + ". To add a fault instead, use --crash, --partition or --set 'faults["
+                        + faults(written).size() + "]={...}'");
+    }
+
+    /** Says that an added crash has become the target of a planned fault, because it is the last crash before that fault. */
+    static Optional<String> redirected(Scenario scenario, int ownFaults) {
+        List<FaultSchedule.Entry> all = scenario.faults().entries();
+        Optional<FaultSchedule.Entry> addedCrash = Optional.empty();
+        for (FaultSchedule.Entry entry :
+                ImmutableList.sortedCopyOf(Comparator.comparing(FaultSchedule.Entry::at), all)) {
+            if (entry.fault().kind().takesDown()) {
+                addedCrash = Optional.of(entry).filter(crash -> all.indexOf(crash) >= ownFaults);
+            } else if (addedCrash.isPresent()
+                    && entry.fault() instanceof Fault.OfNodes fault
+                    && fault.nodes() instanceof Target.LastCrashed) {
+                return Optional.of("the scenario's own fault '" + entry.text() + "' at " + text(entry.at())
+                        + " now refers to your '" + addedCrash.get().text()
+                        + "'. To run only your faults, add --set 'faults=[]'");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The override that lets a run go on if it would end before one of these faults. After the faults, the run gets its usual length. */
+    static Optional<String> laterStop(Tree.Mapping scenario, List<ShortFault> faults) {
+        if (!(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)
+                || stop.value("when").isPresent()) {
+            return Optional.empty();
+        }
+        String key = Stream.of("at", "done-between")
+                .filter(each -> stop.value(each).isPresent())
+                .findFirst()
+                .orElse("at-least");
+        Duration over = faults.stream().map(FaultPlan::end).reduce(Duration.ZERO, Comparators::max);
+        try {
+            List<Duration> ends = Splitter.on("..")
+                    .trimResults()
+                    .splitToStream(stop.text(key).orElse(""))
+                    .map(ValueTypes.DURATION::parse)
+                    .toList();
+            return faults.stream().anyMatch(fault -> begin(fault).compareTo(ends.get(0)) >= 0)
+                    ? Optional.of(ends.stream()
+                            .map(end -> text(end.plus(over)))
+                            .collect(Collectors.joining("..", "stop." + key + "=", "")))
+                    : Optional.empty();
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
+        }
+    }
+
+    /** A time for an example: 5 s after the last node has started, or earlier in a short run. */
+    static String exampleTime(Scenario scenario) {
+        Duration started = scenario.groups().stream()
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                .reduce(Duration.ZERO, Comparators::max);
+        Duration time = Duration.ofSeconds(started.toSeconds() + 5);
+        return text(scenario.stop()
+                .at()
+                .map(end -> Comparators.min(time, end.dividedBy(2)))
+                .orElse(time));
+    }
+
+    static Duration begin(ShortFault fault) {
+        return ValueTypes.DURATION.parse(fault.at());
+    }
+
+    static Duration end(ShortFault fault) {
+        return begin(fault).plus(ValueTypes.DURATION.parse(fault.lasting().orElse("0s")));
+    }
+
+    static String text(Duration time) {
+        return Quantity.DURATION.text(time.toNanos());
+    }
+}

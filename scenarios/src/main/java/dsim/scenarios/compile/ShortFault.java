@@ -1,0 +1,59 @@
+package dsim.scenarios.compile;
+
+import com.google.common.base.Splitter;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The fault of {@code --crash} or {@code --partition}, which is written like {@code p1,p2@30s+5s}.
+ *
+ * @param lasting empty if the fault lasts to the end of the run
+ */
+public record ShortFault(ShortOption option, List<String> nodes, String at, Optional<String> lasting) {
+
+    private static final Pattern FORM = Pattern.compile("([\\w, -]+)@([^+]+)(?:\\+(.+))?");
+
+    /** Splits the value of an option into its parts; empty if it has another form. */
+    public static Optional<ShortFault> parse(ShortOption option, String text) {
+        Matcher form = FORM.matcher(text);
+        return form.matches()
+                ? Optional.of(
+                        new ShortFault(option, names(form.group(1)), form.group(2), Optional.ofNullable(form.group(3))))
+                : Optional.empty();
+    }
+
+    /** The short form of an entry of {@code faults}; empty if no option stands for exactly this entry. */
+    static Optional<ShortFault> of(Tree entry) {
+        if (!(entry instanceof Tree.Mapping fault)) {
+            return Optional.empty();
+        }
+        String time = "@" + fault.text("at").orElse("")
+                + fault.text("for").map(lasting -> "+" + lasting).orElse("");
+        ShortOption option = fault.value("crash").isPresent() ? ShortOption.CRASH : ShortOption.PARTITION;
+        return fault.value(option.key())
+                .map(FlowText::of)
+                .flatMap(nodes -> parse(option, nodes.replaceAll("^\\{blocks: |, all\\]\\}$|\\[|\\]", "") + time))
+                .filter(shortened -> shortened.yaml().equals(FlowText.of(entry)));
+    }
+
+    private static List<String> names(String text) {
+        return Splitter.on(',').trimResults().omitEmptyStrings().splitToList(text);
+    }
+
+    /** The fault as an entry of {@code faults}. */
+    public String yaml() {
+        String target = nodes.size() == 1 ? nodes.get(0) : "[" + String.join(", ", nodes) + "]";
+        return "{at: " + at + lasting.map(time -> ", for: " + time).orElse("") + ", " + option.key() + ": "
+                + (option == ShortOption.CRASH ? target : "{blocks: [" + target + ", all]}") + "}";
+    }
+
+    /** The fault as the value of its option. */
+    public String text() {
+        return String.join(",", nodes) + "@" + at
+                + lasting.map(time -> "+" + time).orElse("");
+    }
+}

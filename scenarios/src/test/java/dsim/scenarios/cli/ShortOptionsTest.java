@@ -1,0 +1,210 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.testkit.Shell;
+import dsim.scenarios.testkit.Shell.Said;
+import dsim.scenarios.yaml.Tree;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class ShortOptionsTest {
+
+    private static final String BULLY = "bully-leader-crash";
+
+    @TempDir
+    private Path directory;
+
+    /** Spaces inside a value follow a comma or a colon. */
+    private Said dsim(String line) {
+        return Shell.in(directory).run(line.split("(?<![,:]) "));
+    }
+
+    private JsonNode json(String line) {
+        Said said = dsim(line + " --json");
+        assertNotEquals(2, said.exitCode(), said.err());
+        return JsonMapper.shared().readTree(said.out());
+    }
+
+    private String digest(String arguments) {
+        return json("run " + arguments).findValue("digest").asString();
+    }
+
+    private List<String> suggestions(String line) {
+        Said said = dsim(line);
+        assertEquals(2, said.exitCode());
+        return said.err()
+                .replaceAll(" \\\\\n +", " ")
+                .lines()
+                .filter(each -> each.startsWith("  dsim "))
+                .map(each -> each.substring("  dsim ".length()).replace("'", ""))
+                .toList();
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @CsvSource({
+        "uppercase-datagram-lost, lucky=3, lucky, server",
+        "gcd-greetings, 3, m, m1",
+        "gcd-birthday-election, 3, student, leader",
+        "arbitrage-bellman-ford, 3, detector, feed",
+        "chord-lab, 3, n, n1",
+        "bitcoin-lab --set nodes.client.params.height=5, client=3, client, peer",
+        "gossip-lab, 3, peer, seed1",
+        "cristian-lab, phone=3, phone, server",
+        "berkeley-lab, kmc=3, kmc, mit",
+        "ring-process-five-starts, 3, p, p2",
+        "torrent-server-against-peers, peer=3, peer, seed"
+    })
+    void eachOptionGivesTheDigestOfItsLongForm(String lab, String nodes, String group, String victim) {
+        String run = lab + " --until 9s ";
+        int own = json("run " + lab + " --set stop.max-events=1").path("faults").size();
+
+        assertEquals(digest(run + "--set nodes." + group + ".count=3"), digest(run + "--nodes " + nodes));
+        assertEquals(digest(run + "--set network.loss=10%"), digest(run + "--loss 10%"));
+        assertEquals(digest(run + "--set network.latency=300ms"), digest(run + "--latency 300ms"));
+        assertEquals(
+                digest(run + "--set faults[" + own + "]={at: 2s, for: 3s, crash: " + victim + "}"),
+                digest(run + "--crash " + victim + "@2s+3s"));
+        assertEquals(
+                digest(run + "--set faults[" + own + "]={at: 2s, partition: {blocks: [" + victim + ", all]}}"),
+                digest(run + "--partition " + victim + "@2s"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    --partition p1,p2@30s+5s --crash p3@30s | --set faults[2]={at: 30s, for: 5s, partition: [[p1, p2], all]} --set faults[3]={at: 30s, crash: p3}
+                    --crash p1@2s --set faults=[] --crash p2@3s | --set faults=[{at: 2s, crash: p1}, {at: 3s, crash: p2}]
+                    --crash p1@50s+5s | --set faults[2]={at: 50s, for: 5s, crash: p1} --set stop.at=100s
+                    --nodes 2 --set nodes.p.identity=[7, 3] | --set nodes.p.count=2 --set nodes.p.identity=[7, 3]
+                    --loss 5% --set network.loss=5% | --set network.loss=5%
+                    --loss 5% --set network=wan | --set network={preset: wan, loss: 5%}
+                    --set nodes.p.start=2s --set nodes.p.start.every=1ms | --set nodes.p.start={at: 2s, every: 1ms}
+                    --nodes 2 --set nodes.p2.start=3s | --nodes 2 --set nodes.p.start={every: 3s}
+                    """)
+    void twoWaysToAskGiveTheSameRun(String guess, String longForm) {
+        assertEquals(digest(BULLY + " " + longForm), digest(BULLY + " " + guess));
+    }
+
+    @Test
+    void theRecordOfAChangedRunReplays() {
+        String digest = digest(BULLY + " --partition p1@30s+1s --set nodes.p2.start=3s --out saved");
+
+        dsim("replay saved").assertSays(0, digest);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    run | --loss 5% --set network.loss=6% | network.loss=6%
+                    run | --loss 5% --set network.loss= | network.loss=
+                    run | --loss 5% --set network={loss: 6%} | --loss 5%
+                    run | --nodes 5 --nodes p=6 | nodes.p.count
+                    run | --nodes q=6 | --nodes q=6
+                    run | --nodes 0 | --nodes 0
+                    run | --set nodes.p8.start=1s | p8
+                    run | --set faults[3]={at: 1s, crash: p1} | [2]
+                    run | --crash p1@50s --set stop.at=40s | --crash p1@50s
+                    hunt | --crash p8@1s | --crash p8@1s
+                    sweep | --loss 1%,2% --vary network.loss=3%,4% | --vary
+                    sweep | --loss 1%,200% | --loss 1%,200%
+                    live run | --nodes 3 --set nodes.p.count=4 | --nodes 3
+                    """)
+    void aRefusalQuotesItsCause(String command, String options, String cause) {
+        Said said = dsim(command + " " + BULLY + " " + options);
+
+        assertEquals(2, said.exitCode());
+        assertTrue(said.err().contains(cause), said.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run bully-leader-crash --partition p1@30+2, 1",
+        "run gcd-birthday-election --crash leader, 1",
+        "run gcd-birthday-election --crash 5s, 1",
+        "run berkeley-lab --nodes 2, 4"
+    })
+    void eachSuggestedCommandPasses(String guess, int choices) {
+        List<String> commands = suggestions(guess);
+
+        assertEquals(choices, commands.size());
+        commands.forEach(command -> assertEquals(0, dsim(command).exitCode(), command));
+    }
+
+    @Test
+    void aListInASweepIsAVariation() {
+        String sweep = "sweep " + BULLY + " --seeds 1..2 --fresh --crash p1@30s ";
+
+        assertEquals(
+                json(sweep + "--vary network.loss=0%,2% --vary nodes.p.count=3,4")
+                        .required("answer"),
+                json(sweep + "--loss 0%,2% --nodes 3,4").required("answer"));
+    }
+
+    @Test
+    void aFailedRunOfASweepIsRepeatedWithTheShortOptions() {
+        JsonNode sweep = json("sweep " + BULLY + " --seeds 1 --nodes 3 --loss 0%,100%");
+
+        assertEquals(
+                "dsim run " + BULLY + " --nodes 3 --seed 1 --loss 100%",
+                sweep.findValue("replay").asString());
+    }
+
+    @Test
+    void aHuntNamesTheGroup() {
+        assertTrue(json("hunt " + BULLY + " --seeds 1 --nodes 3")
+                .get("answer")
+                .toString()
+                .contains("nodes.p.count=3"));
+    }
+
+    @Test
+    void aLiveRunCarriesOutAnAddedCrash() {
+        JsonNode run =
+                json("live run " + BULLY + " --nodes 2 --set faults=[] --set expect=[] --crash p1@100ms --for 300ms");
+
+        assertEquals(1, run.at("/faults/0/affected").asInt(), run.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    --set faults=[{at: 1s, crash: p1}] | --set faults[2]={at: 1s, crash: p1} | {at: 5s, crash: leader}
+                    --crash p1@10s | --crash p1@30s | last-crashed
+                    --crash p1@40s --until 35s | --crash p1@40s --until 41s | p1@40s
+                    """)
+    void warnsIfThePlanIsNotWhatItSeems(String surprising, String plain, String subject) {
+        assertTrue(json("run " + BULLY + " " + surprising)
+                .path("warnings")
+                .toString()
+                .contains(subject));
+        assertFalse(
+                json("run " + BULLY + " " + plain).path("warnings").toString().contains(subject));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    network.loss | 5% | --loss 5%
+                    nodes.p.count | 1 | --nodes 1
+                    nodes.q.count | 9 | --nodes q=9
+                    faults | [{at: 1s, crash: q}, {at: 2s, crash: p1}] | --crash p1@2s
+                    faults | [{at: 1s, crash: q}, {at: 2s, for: 1s, partition: {blocks: [[p1, q], all]}}] | --partition p1,q@2s+1s
+                    faults | [{at: 1s, crash: q}, {at: 2s, restart: q}] | --set faults=[{at: 1s, crash: q}, {at: 2s, restart: q}]
+                    faults | [{at: 2s, crash: p1}] | --set faults=[{at: 2s, crash: p1}]
+                    """)
+    void thePlaygroundShortensOnlyWhatMeansTheSame(String path, String value, String arguments) {
+        Tree scenario = ScenarioDraft.value("{nodes: {p: {count: 3}, q: {}}, faults: [{at: 1s, crash: q}]}");
+
+        assertEquals(arguments, String.join(" ", ShortOption.arguments((Tree.Mapping) scenario, path, value)));
+    }
+}
