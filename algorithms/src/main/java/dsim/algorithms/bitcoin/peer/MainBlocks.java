@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.ByteStreams;
+import dsim.algorithm.file.UserCache;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockFile;
@@ -214,10 +215,6 @@ public final class MainBlocks {
     }
 
     private static Path cache() {
-        String caches = Strings.nullToEmpty(System.getenv("XDG_CACHE_HOME"));
-        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        return (caches.isEmpty() ? Path.of(home, ".cache") : Path.of(caches))
-                .resolve("dsim")
-                .resolve(NAME);
+        return UserCache.entry(NAME);
     }
 }

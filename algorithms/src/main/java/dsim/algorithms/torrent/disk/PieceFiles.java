@@ -1,8 +1,10 @@
 package dsim.algorithms.torrent.disk;
 
+import com.google.common.collect.ImmutableList;
 import dsim.actor.Blob;
 import dsim.actor.ByteString;
-import dsim.actor.Storage;
+import dsim.algorithm.file.CopyingStorage;
+import dsim.algorithm.file.KeptCopy;
 import dsim.algorithms.torrent.metainfo.Metainfo;
 import dsim.algorithms.torrent.metainfo.Metainfo.FileEntry;
 import dsim.algorithms.torrent.protocol.PieceSet;
@@ -17,28 +19,23 @@ import dsim.algorithms.torrent.protocol.TorrentMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The pieces of a torrent in the files of a folder. A piece counts as stored once its hash was verified. All hashes are verified
- * when the storage is opened, so no state is needed beside the files: after a crash, the pieces that were complete are valid.
+ * when the storage is opened, so after a crash, the pieces that were complete are valid.
  */
-public final class PieceFiles implements Storage<TorrentMessage> {
+public final class PieceFiles implements CopyingStorage<TorrentMessage> {
 
     private final Metainfo metainfo;
     private final Torrent torrent;
     private final TargetFolder folder;
-
-    /** The files that are not empty, by their offsets in the concatenation of all. */
-    private final NavigableMap<Long, FileEntry> files = new TreeMap<>();
-
+    private final JoinedFiles files;
+    private final ExistingFiles existing;
     private final PieceSet stored;
 
     /** The lengths of the blocks that are written, by their offsets in pieces that are not stored. */
@@ -53,13 +50,8 @@ public final class PieceFiles implements Storage<TorrentMessage> {
         this.folder = folder;
         this.stored = new PieceSet(torrent.pieces());
         this.piece = new byte[torrent.lengthOf(0)];
-        long offset = 0;
-        for (FileEntry file : metainfo.files()) {
-            if (file.length() > 0) {
-                files.put(offset, file);
-            }
-            offset += file.length();
-        }
+        this.files = new JoinedFiles(metainfo, folder);
+        this.existing = new ExistingFiles(metainfo, folder, files, stored);
     }
 
     /**
@@ -94,6 +86,11 @@ public final class PieceFiles implements Storage<TorrentMessage> {
         }
     }
 
+    @Override
+    public ImmutableList<KeptCopy> copies() {
+        return existing.copies();
+    }
+
     private Opened open() throws IOException {
         for (FileEntry file : metainfo.files()) {
             try {
@@ -109,22 +106,18 @@ public final class PieceFiles implements Storage<TorrentMessage> {
                 stored.add(i);
             }
         }
+        finishIfComplete();
         return new Opened(stored.toBits());
     }
 
     private boolean isValid(int index) throws IOException {
         int size = torrent.lengthOf(index);
-        return transfer(offset(index, 0), ByteBuffer.wrap(piece, 0, size), FileChannel::read)
-                && metainfo.isPiece(index, piece, size);
-    }
-
-    private long offset(int index, int begin) {
-        return (long) index * torrent.pieceLength() + begin;
+        return files.read(index, 0, ByteBuffer.wrap(piece, 0, size)) && metainfo.isPiece(index, piece, size);
     }
 
     private BlockRead read(ReadBlock block) throws IOException {
         byte[] bytes = new byte[block.length()];
-        if (!transfer(offset(block.piece(), block.begin()), ByteBuffer.wrap(bytes), FileChannel::read)) {
+        if (!files.read(block.piece(), block.begin(), ByteBuffer.wrap(bytes))) {
             throw new IOException("piece " + block.piece() + " has been removed");
         }
         return new BlockRead(block.piece(), block.begin(), Blob.of(ByteString.of(bytes)));
@@ -135,54 +128,23 @@ public final class PieceFiles implements Storage<TorrentMessage> {
         if (stored.contains(index)) {
             return Optional.empty();
         }
-        ByteString bytes = block.block().bytes().orElseThrow();
-        transfer(offset(index, block.begin()), ByteBuffer.wrap(bytes.toByteArray()), FileChannel::write);
+        byte[] bytes = block.block().bytes().orElseThrow().toByteArray();
+        existing.beforeWriting(index, block.begin(), bytes);
+        files.write(index, block.begin(), bytes);
         Map<Integer, Integer> blocks = written.computeIfAbsent(index, each -> new HashMap<>());
-        blocks.put(block.begin(), bytes.size());
+        blocks.put(block.begin(), bytes.length);
         if (blocks.values().stream().mapToLong(size -> size).sum() < torrent.lengthOf(index)) {
             return Optional.empty();
         }
         written.remove(index);
-        return Optional.of(new PieceStored(index, isValid(index) && stored.add(index)));
+        boolean isStored = isValid(index) && stored.add(index);
+        finishIfComplete();
+        return Optional.of(new PieceStored(index, isStored));
     }
 
-    /** Reads or writes at a position of a file. */
-    private interface Access {
-        int transfer(FileChannel file, ByteBuffer bytes, long position) throws IOException;
-    }
-
-    /**
-     * Reads or writes bytes of the concatenated files.
-     *
-     * @return whether the files have all of them
-     */
-    private boolean transfer(long offset, ByteBuffer bytes, Access access) throws IOException {
-        int end = bytes.limit();
-        long at = offset;
-        while (bytes.position() < end) {
-            Map.Entry<Long, FileEntry> file = files.floorEntry(at);
-            long position = at - file.getKey();
-            long left = file.getValue().length() - position;
-            bytes.limit((int) Math.min(end, bytes.position() + left));
-            int count = transfer(file.getValue(), bytes, position, access);
-            if (count <= 0) {
-                return false;
-            }
-            at += count;
-        }
-        return true;
-    }
-
-    private int transfer(FileEntry file, ByteBuffer bytes, long position, Access access) throws IOException {
-        if (file.isPadding()) {
-            int count = bytes.remaining();
-            bytes.put(new byte[count]);
-            return count;
-        }
-        try {
-            return access.transfer(folder.file(file), bytes, position);
-        } catch (NoSuchFileException e) {
-            return 0;
+    private void finishIfComplete() throws IOException {
+        if (folder.isWritable() && stored.isFull()) {
+            existing.finish();
         }
     }
 }

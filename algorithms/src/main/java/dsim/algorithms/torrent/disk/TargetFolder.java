@@ -1,6 +1,7 @@
 package dsim.algorithms.torrent.disk;
 
 import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.file.KeptCopy;
 import dsim.algorithms.torrent.metainfo.Metainfo.FileEntry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -45,7 +46,7 @@ final class TargetFolder {
     /**
      * A folder.
      *
-     * @param isWritable whether missing files are created, and longer ones cut
+     * @param isWritable whether missing files are created
      * @throws IOException if there is no such folder
      */
     TargetFolder(Path folder, boolean isWritable) throws IOException {
@@ -72,10 +73,23 @@ final class TargetFolder {
         FileChannel channel = FileChannel.open(path(entry), isWritable ? WRITING : READING);
         open.put(entry, channel);
         requireOwnFile(entry);
-        if (isWritable && channel.size() > entry.length()) {
-            channel.truncate(entry.length());
-        }
         return channel;
+    }
+
+    boolean isWritable() {
+        return isWritable;
+    }
+
+    KeptCopy copy(FileEntry entry) throws IOException {
+        return KeptCopy.of(path(entry));
+    }
+
+    void delete(FileEntry entry) throws IOException {
+        FileChannel channel = open.remove(entry);
+        if (channel != null) {
+            channel.close();
+        }
+        Files.deleteIfExists(path(entry));
     }
 
     /** The path of a file. Symbolic links are not followed, since they could lead out of the folder. */

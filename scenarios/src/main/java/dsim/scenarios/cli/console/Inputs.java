@@ -52,9 +52,10 @@ public final class Inputs {
         }
     }
 
-    /** Whether a file is the code or the data of a program. This searches the programs' folders, so ask only about files that matter. */
-    public boolean belongsToAProgram(Path file) {
-        return withPrograms.stream().flatMap(Inputs::filesOf).anyMatch(each -> isSame(each, "", file));
+    /** Whether a file is the code of a program. Data files do not count, because dsim can only guess which of them a program reads. */
+    public boolean isCodeOfAProgram(Path file) {
+        return file.toString().matches(".*\\.(py|java|class|jar)")
+                && withPrograms.stream().flatMap(Inputs::filesOf).anyMatch(each -> isSame(each, "", file));
     }
 
     private static Stream<Path> filesOf(Scenario scenario) {

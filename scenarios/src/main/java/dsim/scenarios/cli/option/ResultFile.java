@@ -1,16 +1,15 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.file.KeptCopy;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.yaml.FileBytes;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -25,19 +24,19 @@ import java.util.function.Predicate;
  * to, and symbolic links are followed.
  *
  * <p>No output destroys a user's work. An input of the command, a stored run and a read-only file are never replaced. Any other file is
- * {@linkplain KeptCopy copied} first, unless it is empty or {@linkplain FileKinds plainly an earlier output} of the same kind.
+ * {@linkplain KeptCopy copied} first, unless it is empty or dsim {@linkplain OutputHashes remembers} having written exactly its content.
  */
 public final class ResultFile {
 
     private static final long READ_MAX = 1 << 28;
-    private static final String INPUT = "is also an input of this command";
 
     private final Console console;
     private final Path asked;
     private final Path file;
     private boolean hasChanged;
     private boolean isOwn;
-    private Optional<KeptCopy> copy = Optional.empty();
+    private final OutputHashes hashes = OutputHashes.ofUser();
+    private final List<KeptCopy> copies = new ArrayList<>();
 
     private ResultFile(Console console, Path asked) {
         this.console = console;
@@ -72,11 +71,12 @@ public final class ResultFile {
             return;
         }
         try {
-            if (console.inputs().contain(file, console.directory(), true)) {
-                throw refusal(INPUT);
+            if (console.inputs().contain(file, console.directory(), true)
+                    || console.inputs().isCodeOfAProgram(file)) {
+                throw refusal("is also an input of this command");
             } else if (isReadOnly()) {
                 throw refusal("is read-only");
-            } else if (FileKinds.isStoredRun(FileBytes.upTo(FileKinds.BEGINNING, file))) {
+            } else if (StoredRuns.isStoredRun(file)) {
                 throw refusal("contains a stored run");
             }
         } catch (IOException e) {
@@ -173,9 +173,21 @@ public final class ResultFile {
 
     /** Names the copy of the earlier file, unless the command has arrived at the same content again. */
     public void finish() {
-        copy.filter(kept -> !kept.discardIfSameAs(file))
-                .ifPresent(kept -> console.report("the earlier " + asked + " is kept as "
-                        + asked.resolveSibling(kept.path().getFileName())));
+        copies.forEach(copy -> report(console, copy));
+        copies.clear();
+    }
+
+    /** Tells the user about a copy, or discards the copy if its original has the same content again. */
+    public static void report(Console console, KeptCopy copy) {
+        if (!copy.discardIfNeedless()) {
+            console.report(
+                    "the earlier " + shown(console, copy.original()) + " is kept as " + shown(console, copy.path()));
+        }
+    }
+
+    private static Path shown(Console console, Path file) {
+        Path here = console.directory().toAbsolutePath();
+        return file.startsWith(here) ? here.relativize(file) : file;
     }
 
     /** Replaces what this command has written. It reports the file again only if it has called the file unchanged before. */
@@ -208,11 +220,9 @@ public final class ResultFile {
 
         private final byte[] bytes;
         private final boolean isThere = Files.exists(file);
-        private Path target = file;
-        private boolean needsCopy;
 
-        /** The temporary file with the new content; empty if the file is unchanged, or is a device or pipe. */
-        private Optional<Path> half = Optional.empty();
+        /** Empty if the file is unchanged, or is a device or pipe. */
+        private Optional<Replacement> replacement = Optional.empty();
 
         Draft(byte[] bytes) {
             this.bytes = bytes;
@@ -221,22 +231,15 @@ public final class ResultFile {
         void write() {
             refuseProtected();
             try {
-                if (isSpecial(file) || isThere && Arrays.equals(FileBytes.upTo(bytes.length + 1, file), bytes)) {
+                if (isSpecial(file)) {
                     return;
                 }
-                needsCopy = isThere
-                        && !isOwn
-                        && !hasChanged
-                        && Files.size(file) > 0
-                        && !FileKinds.isEarlierOutput(FileBytes.upTo(FileKinds.BEGINNING, file), bytes);
-                if (needsCopy && console.inputs().belongsToAProgram(file)) {
-                    throw refusal(INPUT);
+                Replacement next = Replacement.of(file);
+                hashes.add(next.target(), bytes);
+                if (!isThere || !Arrays.equals(FileBytes.upTo(bytes.length + 1, file), bytes)) {
+                    replacement = Optional.of(next);
+                    next.write(bytes);
                 }
-                target = isThere ? file.toRealPath() : file;
-                // not Files.createTempFile, which restricts access to the owner
-                half = Optional.of(target.resolveSibling(
-                        "." + name() + "." + ProcessHandle.current().pid() + ".half"));
-                Files.write(half.get(), bytes);
             } catch (IOException e) {
                 throw unwritten(e);
             }
@@ -244,11 +247,14 @@ public final class ResultFile {
 
         String publish() {
             try {
-                if (half.isPresent()) {
-                    if (needsCopy) {
-                        copy = Optional.of(KeptCopy.of(file));
+                if (replacement.isPresent()) {
+                    if (isThere
+                            && !isOwn
+                            && Files.size(file) > 0
+                            && !hashes.contain(replacement.get().target())) {
+                        copies.add(KeptCopy.of(file));
                     }
-                    Files.move(half.get(), target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                    replacement.get().publish();
                     hasChanged = true;
                     return isThere ? " replaced" : " written";
                 } else if (isSpecial(file)) {
@@ -263,7 +269,7 @@ public final class ResultFile {
         }
 
         void discard() {
-            half.map(Path::toFile).ifPresent(File::delete);
+            replacement.ifPresent(Replacement::discard);
         }
     }
 }

@@ -1,0 +1,9 @@
+/**
+ * Protects the files of users, both from the outputs of commands and from the storages of live nodes.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithm.file;
+
+import org.jspecify.annotations.NullMarked;
