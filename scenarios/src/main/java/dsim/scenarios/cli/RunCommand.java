@@ -28,7 +28,9 @@ import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
+import dsim.scenarios.cli.record.RequestedRun;
 import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -73,6 +75,7 @@ final class RunCommand implements Callable<Integer> {
     private static final int LOG_INDENT = 46;
 
     private final Console console;
+    private final ScenarioSource source;
     private final Supplier<ChangedScenario> changed;
 
     @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
@@ -118,7 +121,8 @@ final class RunCommand implements Callable<Integer> {
 
     RunCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() -> changeOptions.of(console, new ScenarioSource(console), nameOrFile));
+        this.source = new ScenarioSource(console);
+        this.changed = Suppliers.memoize(() -> changeOptions.of(console, source, nameOrFile));
     }
 
     @Override
@@ -135,13 +139,14 @@ final class RunCommand implements Callable<Integer> {
         if (seed.text().filter(String::isBlank).isPresent()) {
             throw new UsageException("--seed needs a number such as 42, 0x2a or su:1234567");
         }
-        ParseResult reading = changed.get().valid(changed.get().overrides(seed.text()));
+        Overrides overrides = changed.get().overrides(seed.text());
+        ParseResult reading = changed.get().valid(overrides);
         Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
         end.ifPresent(changed.get()::warnOfFaultsAfter);
         Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);
-        RecordPlace place = RecordPlace.of(console, out, plan);
+        RecordPlace place = RecordPlace.of(new RequestedRun(console, source, nameOrFile, overrides), out, plan);
         files.check(console, live.program(console, reading, changes()));
         Optional<EventFile> events = log == LogFormat.JSON ? place.newEvents() : Optional.empty();
         try (Interruption interruption = new Interruption(console)) {
@@ -262,12 +267,13 @@ final class RunCommand implements Callable<Integer> {
         Document document = untested.addTo(report.document());
         if (files.isJson()) {
             files.print(console, document);
-            if (kept.failure().isPresent()) {
-                console.report("the record is " + kept.says());
-            }
         } else {
             PrintWriter to = isLogOnOut() ? console.err() : console.out();
             to.print((narrate || log == LogFormat.COLUMNS ? "\n" : "") + console.text(document));
+        }
+        if (!kept.isSaved()) {
+            console.out().flush();
+            console.report("the record is " + kept.says());
         }
     }
 

@@ -1,6 +1,11 @@
 package dsim.scenarios.run;
 
+import com.google.common.collect.Iterators;
+import com.google.common.io.MoreFiles;
+import dsim.scenarios.yaml.TextFile;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -10,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -32,6 +38,8 @@ public final class RecordFolder {
     static final String HALF = ".half";
 
     private static final Pattern HALF_NAME = Pattern.compile(".*\\.([0-9]{1,18})" + Pattern.quote(HALF));
+
+    private static final Pattern TIMED_FIELD = Pattern.compile("\"wallMillis\": [0-9]+,|\"sha256\": \"[0-9a-f]*\"");
 
     private static final AtomicLong HALVES = new AtomicLong();
 
@@ -80,13 +88,23 @@ public final class RecordFolder {
      */
     public boolean keeps(String record) throws IOException {
         Path file = directory.resolve(RUN);
-        return Files.isRegularFile(file)
-                && timeless(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-                        .equals(timeless(record));
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        // A record can be large, but different records differ within their first lines.
+        try (BufferedReader stored =
+                MoreFiles.asCharSource(file, StandardCharsets.UTF_8).openBufferedStream()) {
+            return Iterators.elementsEqual(timeless(stored.lines()), timeless(record.lines()));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
-    private static String timeless(String record) {
-        return RunRecord.unsealed(RunRecord.asWritten(record)).replaceFirst("\"wallMillis\": [0-9]+", "");
+    /** The lines that do not depend on the duration of the run, without the changes that Git and editors make to a text. */
+    private static Iterator<String> timeless(Stream<String> record) {
+        return record.map(line -> TextFile.unmarked(line).strip())
+                .filter(line -> !line.isEmpty() && !TIMED_FIELD.matcher(line).matches())
+                .iterator();
     }
 
     /** The stored record; empty if there is no valid one. */

@@ -97,7 +97,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     }
 
     /** The text of a record without the hash. */
-    static String unsealed(String text) {
+    private static String unsealed(String text) {
         return SEALED.matcher(text).replaceFirst("$1$2");
     }
 

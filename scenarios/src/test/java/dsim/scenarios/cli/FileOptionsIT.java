@@ -14,11 +14,15 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -119,15 +123,8 @@ class FileOptionsIT {
     @MethodSource("outputs")
     void theUsersBytesSurvive(String command, String option) throws IOException {
         Files.writeString(directory.resolve("mine.txt"), MINE);
-        Shell.Said said;
 
-        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            String peer = "127.0.0.1:" + silent.getLocalPort();
-            Files.writeString(directory.resolve("seeds.txt"), peer);
-            dsim("torrent-make small.yaml --out small.torrent --tracker http://" + peer + "/announce")
-                    .assertSays(0);
-            said = dsim(command + " " + arguments(command, option).replace("PEER", peer) + " " + option + " mine.txt");
-        }
+        Shell.Said said = write(command, option, "mine.txt");
 
         boolean isReplaced = !read("mine.txt").startsWith(MINE);
         if (isReplaced) {
@@ -139,6 +136,60 @@ class FileOptionsIT {
             // Only a build with -Pdist can write the playground.
             said.assertSays(2, command.equals("playground") ? "-Pdist" : "mine.txt");
         }
+    }
+
+    /** Edits every file that the option has produced, also within a folder, and repeats the command. */
+    @ParameterizedTest
+    @MethodSource("outputs")
+    void anEditedOutputSurvives(String command, String option) throws IOException {
+        Path outputs = Files.createDirectory(directory.resolve("outputs"));
+        String target = "outputs/result" + (command.equals("run") && option.equals("--out") ? " --log json" : "");
+        write(command, option, target);
+        Random random = new Random((command + option).hashCode());
+        List<String> edited = new ArrayList<>();
+        for (Path file : filesIn(outputs)) {
+            byte[] bytes = Files.size(file) == 0 ? new byte[1] : Files.readAllBytes(file);
+            bytes[random.nextInt(bytes.length)] ^= 1;
+            edited.add(read(Files.write(file, bytes).toString()));
+        }
+        assertEquals(command.equals("playground"), edited.isEmpty(), "only the playground needs -Pdist");
+
+        write(command, option, target);
+
+        for (Path file : filesIn(outputs)) {
+            edited.removeIf(read(file.toString())::startsWith); // a log file grows
+        }
+        assertEquals(0, edited.size(), "lost files");
+    }
+
+    private static List<Path> filesIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private Shell.Said write(String command, String option, String target) throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            String peer = "127.0.0.1:" + silent.getLocalPort();
+            Files.writeString(directory.resolve("seeds.txt"), peer);
+            dsim("torrent-make small.yaml --out small.torrent --tracker http://" + peer + "/announce")
+                    .assertSays(0);
+            return dsim(command + " " + arguments(command, option).replace("PEER", peer) + " " + option + " " + target);
+        }
+    }
+
+    @Test
+    void aFileThatAProgramMayReadIsCopiedRatherThanRefused() throws IOException {
+        Files.writeString(directory.resolve("node.py"), "print('hi', 'results.csv')");
+        Files.writeString(directory.resolve("results.csv"), MINE);
+
+        dsim("sweep lab.yaml --seeds 1..1 --csv results.csv").assertSays(0);
+        dsim("sweep lab.yaml --seeds 1..1 --vary network.loss=0%,5% --csv results.csv")
+                .assertSays(0);
+
+        assertEquals(3, read("results.csv").lines().count());
+        assertEquals(MINE, read("results-old1.csv"));
+        assertFalse(Files.exists(directory.resolve("results-old2.csv")));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,54 @@ class UsersFilesTest {
 
         assertEquals(List.of("mine-old1.yaml"), copies());
         assertEquals(edited, read("mine-old1.yaml"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-------", "rw-rw-r--"})
+    void aReplacedFileAndItsCopyKeepTheirPermissions(String mode) throws IOException {
+        Path file = Files.writeString(directory.resolve("mine.csv"), "mine");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+
+        dsim(RUN + "--csv mine.csv").assertSays(0);
+
+        for (Path each : List.of(file, directory.resolve("mine-old1.csv"))) {
+            assertEquals(mode, PosixFilePermissions.toString(Files.getPosixFilePermissions(each)));
+        }
+    }
+
+    @Test
+    void aSymbolicLinkStaysAlsoIfItsFileIsMissing() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link.csv"), Path.of("real.csv"));
+
+        dsim(RUN + "--csv link.csv").assertSays(0);
+        dsim(RUN + "--csv real.csv --set nodes.p.count=9").assertSays(0);
+
+        assertTrue(Files.isSymbolicLink(link));
+        assertEquals(List.of(), copies());
+    }
+
+    @Test
+    void anEditedEventLogIsCopiedOnce() throws IOException {
+        String run = RUN + "--out . --log json";
+        dsim(run).assertSays(0);
+        String log = read("events.jsonl");
+        Files.writeString(directory.resolve("events.jsonl"), log + "my note");
+
+        dsim(run).assertSays(0);
+        dsim(run).assertSays(0);
+
+        assertEquals(List.of("events-old1.jsonl"), copies());
+        assertEquals(List.of(log, log + "my note"), List.of(read("events.jsonl"), read("events-old1.jsonl")));
+    }
+
+    @Test
+    void aRecordThatCannotBeSavedIsReported() throws IOException {
+        Files.writeString(directory.resolve("dsim-runs"), "not a folder");
+
+        Shell.Said said = dsim(RUN + "--brief");
+
+        assertEquals(0, said.exitCode());
+        assertTrue(said.err().contains("dsim-runs"), said.err());
     }
 
     @Test

@@ -9,6 +9,8 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.Recording;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.stored.Build;
+import dsim.scenarios.stored.FormerScenarios;
 import dsim.scenarios.yaml.FileBytes;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Suggestions;
@@ -35,22 +37,32 @@ public final class ScenarioSource {
     private final boolean isLive;
 
     /** The content of pipes, which can be read only once. */
-    private final Map<String, byte[]> piped = new HashMap<>();
+    private final Map<String, byte[]> piped;
+
+    private final ResourceLoader shipped;
 
     private boolean hasWarned;
 
     public ScenarioSource(Console console) {
-        this(console, false);
+        this(console, false, new HashMap<>(), console.algorithms().scenarios());
     }
 
-    private ScenarioSource(Console console, boolean isLive) {
+    private ScenarioSource(Console console, boolean isLive, Map<String, byte[]> piped, ResourceLoader shipped) {
         this.console = console;
         this.isLive = isLive;
+        this.piped = piped;
+        this.shipped = shipped;
     }
 
     /** A source of scenarios to be run on real sockets. */
     public static ScenarioSource live(Console console) {
-        return new ScenarioSource(console, true);
+        return new ScenarioSource(
+                console, true, new HashMap<>(), console.algorithms().scenarios());
+    }
+
+    /** A source that finds the shipped scenarios as the release of a build had them. */
+    public ScenarioSource asOf(Build build) {
+        return new ScenarioSource(console, isLive, piped, new FormerScenarios(build, shipped));
     }
 
     /**
@@ -148,7 +160,7 @@ public final class ScenarioSource {
     /** With {@code --set}, a shipped scenario can name one of the user's files. */
     private byte[] shippedOrOwn(String name, ResourceLoader folder) throws IOException {
         try {
-            return console.algorithms().scenarios().read(name);
+            return shipped.read(name);
         } catch (FileNotFoundException e) {
             return folder.read(name);
         }

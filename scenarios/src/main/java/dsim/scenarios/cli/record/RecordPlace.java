@@ -1,12 +1,15 @@
 package dsim.scenarios.cli.record;
 
+import com.google.common.collect.Lists;
+import dsim.algorithm.file.KeptCopy;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ResultFile;
+import dsim.scenarios.cli.record.RequestedRun.Match;
 import dsim.scenarios.compile.Changes;
-import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.EventFile;
@@ -14,14 +17,16 @@ import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /** Chooses the directory for the record of a run: the requested one, or else a new one. */
 public final class RecordPlace {
@@ -29,10 +34,14 @@ public final class RecordPlace {
     private static final Path RUNS = Path.of("dsim-runs");
 
     private final Console console;
+    private final RequestedRun request;
+    private final RunPlan plan;
     private final Optional<RecordFolder> asked;
 
-    private RecordPlace(Console console, Optional<RecordFolder> asked) {
-        this.console = console;
+    private RecordPlace(RequestedRun request, RunPlan plan, Optional<RecordFolder> asked) {
+        this.console = request.console();
+        this.request = request;
+        this.plan = plan;
         this.asked = asked;
     }
 
@@ -45,26 +54,36 @@ public final class RecordPlace {
      */
     public record Kept(String says, Optional<String> directory, OptionalInt failure) {
 
+        public boolean isSaved() {
+            return directory.isPresent() && failure.isEmpty();
+        }
+
         /** No record was written, for a reason that is not an error. */
         public static Kept nowhere(String why) {
             return new Kept("not saved: " + why, Optional.empty(), OptionalInt.empty());
         }
     }
 
+    /** An earlier record of the requested run. */
+    private record Earlier(StoredRecord stored, String digest, Match match) {}
+
     /**
      * The location for the record of a run.
      *
      * @throws UsageException if the requested directory contains other files
      */
-    public static RecordPlace of(Console console, Optional<Path> out, RunPlan plan) {
-        return new RecordPlace(console, out.map(directory -> free(console, directory, plan)));
+    public static RecordPlace of(RequestedRun request, Optional<Path> out, RunPlan plan) {
+        Path here = request.console().directory();
+        RecordPlace place =
+                new RecordPlace(request, plan, out.map(here::resolve).map(RecordFolder::new));
+        out.ifPresent(directory -> place.requireUsable(directory, place.asked.orElseThrow()));
+        return place;
     }
 
-    private static RecordFolder free(Console console, Path directory, RunPlan plan) {
+    private void requireUsable(Path directory, RecordFolder folder) {
         if (directory.toString().isEmpty()) {
             throw new UsageException("--out needs the name of a directory");
         }
-        RecordFolder folder = new RecordFolder(console.directory().resolve(directory));
         Path there = existing(folder.directory().toAbsolutePath().normalize());
         if (!Files.isDirectory(there)) {
             throw new UsageException("'" + directory + "' cannot be used: '" + there + "' is not a directory");
@@ -72,11 +91,8 @@ public final class RecordPlace {
             throw new UsageException("'" + directory + "' cannot be used: '" + there + "' is not writable");
         }
         try {
-            if (folder.isFree()
-                    || folder.kept()
-                            .filter(kept -> isSameRun(console, kept.plan(), plan))
-                            .isPresent()) {
-                return folder;
+            if (folder.isFree() || earlier(folder).isPresent()) {
+                return;
             }
         } catch (IOException e) {
             throw new UsageException("'" + directory + "' cannot be used: " + IoErrors.of(e));
@@ -85,25 +101,25 @@ public final class RecordPlace {
                 + " with --out, or remove it");
     }
 
-    /** Whether plans are equal apart from their releases, and from the defaults that the earlier one did not have. */
-    private static boolean isSameRun(Console console, RunPlan kept, RunPlan plan) {
-        return kept.equals(plan)
-                || (kept.name().equals(plan.name())
-                        && kept.until().equals(plan.until())
-                        && (resolvesTo(console, kept.definition(), plan)
-                                || resolvesTo(console, migrated(console, kept), plan)));
-    }
-
-    /** A definition that states what its release did without a key, such as {@code tcp: simple}. */
-    private static String migrated(Console console, RunPlan kept) {
-        return Origin.of(CodeFingerprint.of(console.algorithms())).definition(kept.definition());
-    }
-
-    private static boolean resolvesTo(Console console, String definition, RunPlan plan) {
-        return new ScenarioReader(console.algorithms())
-                .read(plan.name() + ".yaml", definition)
-                .definition()
-                .equals(Optional.of(plan.definition()));
+    /** The record in a directory; empty if it is missing, invalid or of another run. */
+    private Optional<Earlier> earlier(RecordFolder folder) throws IOException {
+        try {
+            StoredRecord stored =
+                    StoredRecord.parse(Files.readAllBytes(folder.directory().resolve(RecordFolder.RUN)));
+            RunRecord record = RunRecord.parse(stored.text());
+            RunPlan kept = record.plan();
+            if (!kept.name().equals(plan.name()) || !kept.until().equals(plan.until())) {
+                return Optional.empty();
+            }
+            Match match = kept.equals(plan)
+                    ? new Match.Same()
+                    : request.match(stored, console.directory(), UnaryOperator.identity());
+            return match instanceof Match.Other
+                    ? Optional.empty()
+                    : Optional.of(new Earlier(stored, record.digest(), match));
+        } catch (NoSuchFileException | BrokenRecordException e) {
+            return Optional.empty();
+        }
     }
 
     /** The longest existing prefix of a path. */
@@ -137,9 +153,9 @@ public final class RecordPlace {
             }
             RecordFolder folder = asked.get();
             boolean isNew = folder.writeIfAbsent(record);
-            Optional<Kept> refusal = isNew || folder.keeps(record) ? Optional.empty() : refusal(folder, run, result);
+            Optional<Kept> refusal = isNew || folder.keeps(record) ? Optional.empty() : refusal(folder, result);
             if (refusal.isEmpty() && events.isPresent()) {
-                events.get().keep();
+                keepEvents(folder, events.get());
             }
             return refusal.orElseGet(() -> kept(folder, isNew));
         } catch (IOException e) {
@@ -147,6 +163,17 @@ public final class RecordPlace {
                     "not saved: " + IoErrors.of(e),
                     Optional.empty(),
                     asked.isPresent() ? OptionalInt.of(ExitCode.USAGE) : OptionalInt.empty());
+        }
+    }
+
+    /** The same run has the same log, so a log that differs has been edited. */
+    private void keepEvents(RecordFolder folder, EventFile events) throws IOException {
+        Optional<Path> earlier = folder.events();
+        Optional<KeptCopy> copy = earlier.isPresent() ? Optional.of(KeptCopy.of(earlier.get())) : Optional.empty();
+        try {
+            events.keep();
+        } finally {
+            copy.ifPresent(kept -> ResultFile.report(console, kept));
         }
     }
 
@@ -161,31 +188,46 @@ public final class RecordPlace {
     }
 
     /** Why the record that a directory already has cannot stand for a run; empty if it can. */
-    private Optional<Kept> refusal(RecordFolder folder, RunRecord run, RunResult result) throws IOException {
+    private Optional<Kept> refusal(RecordFolder folder, RunResult result) throws IOException {
         String has = "not saved: " + directory(folder) + " has a record of ";
-        Optional<RunRecord> kept = folder.kept().filter(each -> isSameRun(console, each.plan(), run.plan()));
+        Optional<Earlier> kept = earlier(folder);
         if (kept.isEmpty()) {
             return Optional.of(new Kept(has + "another run", Optional.empty(), OptionalInt.of(ExitCode.USAGE)));
         }
-        boolean isSameDigest = kept.get().digest().equals(run.digest());
-        if (isSameDigest && hasResults(folder, result)) {
+        boolean isSameDigest = kept.get().digest().equals(result.digest());
+        if (isSameDigest && hasResults(kept.get(), result)) {
             return Optional.empty();
         }
         return Optional.of(new Kept(
-                has + "this run with " + (isSameDigest ? "other results" : "another digest") + "; compare them",
+                has + "this run with " + (isSameDigest ? "other results" : "another digest") + " ("
+                        + why(kept.get(), result) + "). To save the new run, choose another directory",
                 Optional.of(directory(folder)),
                 OptionalInt.of(ExitCode.DIVERGED)));
     }
 
-    private static boolean hasResults(RecordFolder folder, RunResult result) throws IOException {
-        try {
-            StoredRecord stored =
-                    StoredRecord.parse(Files.readAllBytes(folder.directory().resolve(RecordFolder.RUN)));
-            return !stored.isModified()
-                    && stored.results().changedIn(Results.of(result)).isEmpty();
-        } catch (BrokenRecordException e) {
-            return false;
+    /** Whether the results differ only by dsim's own corrections, which include other checks in a shipped scenario. */
+    private static boolean hasResults(Earlier earlier, RunResult result) {
+        StoredRecord stored = earlier.stored();
+        return !stored.isModified()
+                && (earlier.match() instanceof Match.Former
+                        || stored.results()
+                                .unexplainedIn(
+                                        Results.of(result), stored.origin().corrections(result.scenario()))
+                                .isEmpty());
+    }
+
+    private static String why(Earlier earlier, RunResult result) {
+        StoredRecord stored = earlier.stored();
+        if (stored.isModified()) {
+            return "the record was modified";
         }
+        List<String> clauses =
+                Lists.newArrayList("recorded by dsim " + stored.origin().build().release());
+        clauses.addAll(stored.origin().causes(result.scenario()));
+        if (earlier.match() instanceof Match.Former former) {
+            clauses.add(former.explanation(stored.origin()));
+        }
+        return String.join("; ", clauses);
     }
 
     private Kept kept(RecordFolder folder, boolean isNew) {

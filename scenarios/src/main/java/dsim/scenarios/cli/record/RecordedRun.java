@@ -38,11 +38,17 @@ import java.util.stream.Stream;
  * The record of a simulated run.
  *
  * @param reading the definition of the record, compiled with the current defaults
+ * @param directory the directory in which the definition was compiled
  * @param log the event log in the same directory, if it exists
  * @param isOfThisBuild whether the record names the running program as its origin
  */
 public record RecordedRun(
-        StoredRecord stored, RunRecord record, ParseResult reading, Optional<Path> log, boolean isOfThisBuild) {
+        StoredRecord stored,
+        RunRecord record,
+        ParseResult reading,
+        Path directory,
+        Optional<Path> log,
+        boolean isOfThisBuild) {
 
     /** Enough to tell the kinds of stored files apart. */
     private static final int BEGINNING_BYTES = 64;
@@ -120,8 +126,14 @@ public record RecordedRun(
         RunRecord record = RunRecord.parse(stored.text());
         String name = record.plan().name() + ".yaml";
         String definition = stored.origin().definition(record.plan().definition());
+        Path directory = console.directory();
+        if (stored.origin().programs().isPresent()) {
+            consent.require(given);
+            directory = directoryOfPrograms(console, given, name, definition, stored.origin())
+                    .orElse(directory);
+        }
         ParseResult reading = stored.origin().programs().isPresent()
-                ? withPrograms(console, given, name, definition, consent, stored.origin())
+                ? withPrograms(directory, console, name, definition)
                 : new ScenarioReader(console.algorithms()).read(name, definition);
         if (reading.scenario().isEmpty()) {
             Diagnostic first = reading.problems().get(0);
@@ -135,17 +147,13 @@ public record RecordedRun(
                 stored,
                 record,
                 reading,
+                directory,
                 new RecordFolder(file(console, given).resolveSibling("")).events(),
                 isOfThisBuild);
     }
 
-    /** Compiles a definition in the nearest directory above the record that has its programs, or in the working directory. */
-    private static ParseResult withPrograms(
-            Console console, Path given, String name, String definition, ProgramConsent consent, Origin origin)
+    private static ParseResult withPrograms(Path directory, Console console, String name, String definition)
             throws BrokenRecordException {
-        consent.require(given);
-        Path directory =
-                directoryOfPrograms(console, given, name, definition, origin).orElse(console.directory());
         ParseResult reading = readIn(directory, console, name, definition);
         if (reading.scenario().isEmpty()) {
             throw new BrokenRecordException(reading.problems().get(0).sentence()

@@ -10,32 +10,23 @@ import dsim.document.Document;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.random.Seed;
-import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.RequestedRun.Match;
 import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ProgramPaths;
-import dsim.scenarios.compile.SetAside;
-import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
-import dsim.scenarios.yaml.Diagnostics;
-import dsim.scenarios.yaml.FlowText;
-import dsim.scenarios.yaml.Source;
-import dsim.scenarios.yaml.Tree;
-import dsim.scenarios.yaml.TreeDifference;
-import dsim.scenarios.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +86,7 @@ public final class Submissions {
 
     /** Replays all records and reports one row for each, and for each student without a record. */
     public Document report(List<Path> records, Optional<StudentList> students) throws IOException {
-        ParseResult reading = read(Optional.empty());
+        ParseResult reading = assigned(Optional.empty()).read();
         if (reading.scenario().isEmpty()) {
             throw new UsageException(
                     "'" + expected + "' is invalid",
@@ -164,15 +155,16 @@ public final class Submissions {
                 .build();
     }
 
-    private ParseResult read(Optional<String> seed) {
-        return source.read(expected, new Overrides(ImmutableList.of(), seed, console.environment()));
+    private RequestedRun assigned(Optional<String> seed) {
+        return new RequestedRun(
+                console, source, expected, new Overrides(ImmutableList.of(), seed, console.environment()));
     }
 
     private Row row(Path record, String name) throws IOException {
         String seed = "";
         try {
             StoredRecord stored = RecordedRun.open(console, record);
-            seed = tree(String.valueOf(stored.fields().get("definition")))
+            seed = RequestedRun.tree(String.valueOf(stored.fields().get("definition")))
                     .flatMap(definition -> definition.text("seed"))
                     .orElse("");
             return new Row(record.toString(), seed, check(record, stored, name, seed));
@@ -197,8 +189,21 @@ public final class Submissions {
             return Finding.unverifiable(stored.origin(), "it has the form of an earlier release, without a hash");
         }
         RecordedRun run = RecordedRun.compile(console, record, stored, consent);
-        Optional<String> other = otherScenario(run, seed);
-        return other.isPresent() ? Finding.rejected(other.get()) : judge(Verification.of(run));
+        RequestedRun assigned = assigned(Optional.of(seed));
+        if (assigned.read().scenario().isEmpty()) {
+            return Finding.rejected("the seed '" + seed + "' is invalid");
+        }
+        Match match = assigned.match(stored, run.directory(), ProgramPaths::withoutDirectories);
+        if (match instanceof Match.Other other) {
+            return Finding.rejected("another scenario: " + other.difference()
+                    + (assigned.isShippedByAnotherRelease(stored)
+                            ? "; compare the one shipped with " + stored.origin()
+                            : ""));
+        }
+        Finding finding = judge(Verification.of(run));
+        return match instanceof Match.Former former && finding.equals(Finding.ACCEPTED)
+                ? new Finding(Status.PASS, former.explanation(stored.origin()))
+                : finding;
     }
 
     /** Only a replay that has the recorded events and passes is accepted, whatever origin the record states. */
@@ -225,86 +230,5 @@ public final class Submissions {
                 .map(verdict -> verdict.name() + " failed")
                 .collect(Collectors.joining(
                         ", ", "", again.outcome() == Status.VACUOUS ? RunReport.withoutEffect(again.scenario()) : "")));
-    }
-
-    /** The first value in which the recorded scenario is not the assigned one. Releases may word a shipped one differently. */
-    private Optional<String> otherScenario(RecordedRun run, String seed) {
-        boolean isOtherEdition = console.algorithms().scenarios().has(expected)
-                && !run.record().plan().version().equals(BuildVersion.number());
-        Optional<Tree.Mapping> wanted = compared(read(Optional.of(seed)), !isOtherEdition, run.stored());
-        return wanted.map(tree -> difference(
-                        compared(run.reading(), !isOtherEdition, run.stored()).orElseThrow(), tree))
-                .orElse(Optional.of("the seed '" + seed + "' is invalid"))
-                .filter(difference -> !isOtherEdition || !passesWithSameEvents(run, seed))
-                .map(difference -> "another scenario: " + difference
-                        + (isOtherEdition
-                                ? "; compare the one shipped with "
-                                        + run.stored().origin()
-                                : ""));
-    }
-
-    /** Prefers a difference in the simulated system, because releases also change the end and the checks of a shipped scenario. */
-    private static Optional<String> difference(Tree.Mapping recorded, Tree.Mapping wanted) {
-        Optional<String> anywhere = TreeDifference.first(recorded, wanted);
-        for (String key : List.of("stop", "expect")) {
-            recorded.remove(key);
-            wanted.remove(key);
-        }
-        return TreeDifference.first(recorded, wanted).or(() -> anywhere);
-    }
-
-    /** A later release may write a shipped scenario differently. The record still counts if today's file gives the same run, and passes. */
-    private boolean passesWithSameEvents(RecordedRun run, String seed) {
-        ImmutableList.Builder<String> formerDefaults = ImmutableList.builder();
-        if (run.stored().predatesTcpModels()) {
-            formerDefaults.add("network.tcp=simple");
-        }
-        if (run.stored().origin().predatesTcpTimeout()) {
-            formerDefaults.add("network.tcp-timeout=15s");
-        }
-        if (run.stored().predatesChaosEditions()
-                && read(Optional.of(seed)).scenario().flatMap(Scenario::chaos).isPresent()) {
-            formerDefaults.add("chaos.edition=1");
-        }
-        return source.read(expected, new Overrides(formerDefaults.build(), Optional.of(seed), console.environment()))
-                .scenario()
-                .map(ScenarioRun::evaluate)
-                .filter(today -> today.outcome() == Status.PASS
-                        && today.digest().equals(run.stored().fields().get("digest")))
-                .isPresent();
-    }
-
-    /** A scenario without what may differ between users and releases. */
-    private static Optional<Tree.Mapping> compared(ParseResult scenario, boolean withProse, StoredRecord stored) {
-        return scenario.definition().flatMap(Submissions::tree).map(tree -> {
-            if (!withProse) {
-                tree.remove("question");
-                tree.remove("expected");
-                tree.value("expect").filter(Tree.Listing.class::isInstance).stream()
-                        .flatMap(list -> ((Tree.Listing) list).items().stream())
-                        .forEach(check ->
-                                ((Tree.Mapping) check).entries().keySet().removeAll(List.of("says", SetAside.KEY)));
-            }
-            Tree.Mapping network = (Tree.Mapping) tree.value("network").orElseThrow();
-            if (stored.predatesTcpModels()) {
-                network.remove("tcp");
-            }
-            if (stored.origin().predatesTcpTimeout()) {
-                network.remove("tcp-timeout");
-            }
-            tree.mappingsIn("nodes").values().forEach(group -> group.remove("edition"));
-            if (tree.value("chaos").orElse(null) instanceof Tree.Mapping chaos && stored.predatesChaosEditions()) {
-                chaos.remove("edition");
-                // These defaults of a storm were written out.
-                chaos.entries().values().removeIf(entry -> List.of("[]", "0s").contains(FlowText.of(entry.value())));
-            }
-            return ProgramPaths.withoutDirectories(tree);
-        });
-    }
-
-    private static Optional<Tree.Mapping> tree(String definition) {
-        return YamlText.read(Source.file("definition", definition), new Diagnostics())
-                .filter(Tree.Mapping.class::isInstance)
-                .map(Tree.Mapping.class::cast);
     }
 }

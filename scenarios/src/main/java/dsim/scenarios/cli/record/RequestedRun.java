@@ -1,0 +1,168 @@
+package dsim.scenarios.cli.record;
+
+import com.google.common.collect.ImmutableSet;
+import dsim.scenarios.cli.console.BuildVersion;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunPlan;
+import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.stored.FormerScenarios;
+import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.Results;
+import dsim.scenarios.stored.StoredRecord;
+import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.TreeDifference;
+import dsim.scenarios.yaml.YamlText;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The run that a command asks for. It decides whether a record is a record of this run, both for {@code run --out} and for
+ * {@code replay --against}.
+ *
+ * <p>A record matches if the same request would have produced it with the record's release. So a difference does not count if dsim has
+ * caused it, by a migration or by changing a shipped scenario.
+ */
+public record RequestedRun(Console console, ScenarioSource source, String nameOrFile, Overrides overrides) {
+
+    /** How the scenario of a record relates to the requested scenario. */
+    sealed interface Match {
+
+        /** The scenarios are the same. */
+        record Same() implements Match {}
+
+        /** The record has the requested scenario as its release shipped it. */
+        record Former(TreeDifference change) implements Match {
+
+            String explanation(Origin recorded) {
+                return "the shipped scenario was corrected since dsim "
+                        + recorded.build().release() + ", in which " + change;
+            }
+        }
+
+        /** The user has run another scenario. */
+        record Other(TreeDifference difference) implements Match {}
+    }
+
+    /** Releases often change the end and the checks of a shipped scenario, so a difference in the simulated system tells more. */
+    private static final Comparator<TreeDifference> SYSTEM_FIRST =
+            Comparator.comparing(difference -> difference.path().matches("(stop|expect)\\b.*"));
+
+    ParseResult read() {
+        return source.read(nameOrFile, overrides);
+    }
+
+    /**
+     * Compares the scenario of a record with the requested scenario, which must be valid.
+     *
+     * @param directory the directory from which the paths in the record lead to its programs
+     * @param paths removes the parts of the programs' paths that may differ
+     * @throws BrokenRecordException if the scenario of the record is invalid
+     */
+    Match match(StoredRecord stored, Path directory, UnaryOperator<Tree.Mapping> paths) throws BrokenRecordException {
+        RunPlan plan = RunRecord.parse(stored.text()).plan();
+        Function<ParseResult, Optional<Tree.Mapping>> compared = reading -> reading.definition()
+                .flatMap(RequestedRun::tree)
+                .map(tree -> essentials(tree, stored))
+                .map(paths);
+        List<Tree.Mapping> readings = Stream.of(stored.origin().definition(plan.definition()), plan.definition())
+                .distinct()
+                .map(definition -> RecordedRun.readIn(directory, console, plan.name() + ".yaml", definition))
+                .flatMap(reading -> compared.apply(reading).stream())
+                .toList();
+        if (readings.isEmpty()) {
+            throw new BrokenRecordException("its definition is invalid");
+        }
+        Optional<TreeDifference> fromToday =
+                difference(readings, compared.apply(read()).orElseThrow());
+        if (fromToday.isEmpty()) {
+            return new Match.Same();
+        } else if (!isShippedByAnotherRelease(stored)) {
+            return new Match.Other(fromToday.get());
+        }
+        ScenarioSource former = source.asOf(stored.origin().build());
+        Optional<TreeDifference> fromFormer = compared.apply(former.read(nameOrFile, overrides))
+                .map(wanted -> difference(readings, wanted))
+                .orElse(fromToday);
+        return fromFormer.isEmpty() || !FormerScenarios.areKept(stored.origin().build()) && givesSameRun(former, stored)
+                ? new Match.Former(fromToday.get())
+                : new Match.Other(fromFormer.get());
+    }
+
+    /** The first value that is wrong in every reading of a record: both after its migration, and with today's defaults instead. */
+    private static Optional<TreeDifference> difference(List<Tree.Mapping> readings, Tree.Mapping wanted) {
+        Set<String> withDefaults = TreeDifference.between(readings.get(readings.size() - 1), wanted).stream()
+                .map(TreeDifference::path)
+                .collect(ImmutableSet.toImmutableSet());
+        return TreeDifference.between(readings.get(0), wanted).stream()
+                .filter(difference -> withDefaults.contains(difference.path()))
+                .min(SYSTEM_FIRST);
+    }
+
+    boolean isShippedByAnotherRelease(StoredRecord stored) {
+        return console.algorithms().scenarios().has(nameOrFile) && isOfAnotherRelease(stored);
+    }
+
+    private static boolean isOfAnotherRelease(StoredRecord stored) {
+        return !stored.origin().build().release().equals(BuildVersion.number());
+    }
+
+    /** The files of the oldest releases are not kept. Their records match if the oldest kept file gives the same events and verdict. */
+    private boolean givesSameRun(ScenarioSource former, StoredRecord stored) {
+        Overrides asThen = overrides;
+        if (stored.predatesTcpModels()) {
+            asThen = asThen.withSet("network.tcp=simple");
+        }
+        if (stored.origin().predatesTcpTimeout()) {
+            asThen = asThen.withSet("network.tcp-timeout=15s");
+        }
+        if (stored.predatesChaosEditions() && read().orThrow().chaos().isPresent()) {
+            asThen = asThen.withSet("chaos.edition=1");
+        }
+        return former.read(nameOrFile, asThen)
+                .scenario()
+                .map(ScenarioRun::evaluate)
+                .filter(run -> run.digest().equals(stored.fields().get("digest"))
+                        && run.outcome().toString().equals(stored.fields().get(Results.VERDICT)))
+                .isPresent();
+    }
+
+    /** Removes the values that the release of a record may have chosen differently. */
+    private Tree.Mapping essentials(Tree.Mapping scenario, StoredRecord stored) {
+        if (isShippedByAnotherRelease(stored)) {
+            Changes.PROSE.forEach(scenario::remove);
+            scenario.mappingsIn("expect")
+                    .values()
+                    .forEach(check -> List.of("says", SetAside.KEY).forEach(check::remove));
+        }
+        if (isOfAnotherRelease(stored)) {
+            scenario.mappingsIn("nodes").values().forEach(group -> group.remove("edition"));
+        }
+        if (scenario.value("chaos").orElse(null) instanceof Tree.Mapping chaos && stored.predatesChaosEditions()) {
+            // These defaults of a storm were written out.
+            chaos.entries().values().removeIf(entry -> List.of("[]", "0s").contains(FlowText.of(entry.value())));
+        }
+        return scenario;
+    }
+
+    static Optional<Tree.Mapping> tree(String definition) {
+        return YamlText.read(Source.file("definition", definition), new Diagnostics())
+                .filter(Tree.Mapping.class::isInstance)
+                .map(Tree.Mapping.class::cast);
+    }
+}

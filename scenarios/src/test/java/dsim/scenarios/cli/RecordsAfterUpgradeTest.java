@@ -1,0 +1,104 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.stored.StoredRecord;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A student who has made a record with an earlier release can repeat the command, and is not blamed for our corrections. */
+@Tag("proof")
+class RecordsAfterUpgradeTest {
+
+    private static final Path RELEASES = Path.of("src/test/resources/releases");
+
+    @TempDir
+    private Path directory;
+
+    static List<Path> records() throws IOException {
+        try (Stream<Path> files = Files.walk(RELEASES)) {
+            return files.filter(file -> file.endsWith("run.json"))
+                    .map(file -> RELEASES.relativize(file.getParent()))
+                    .filter(record -> record.getName(0).toString().matches("0\\.(9|[1-9][0-9])\\..*"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("records")
+    void theCommandCanBeRepeated(Path record) throws IOException, BrokenRecordException {
+        StoredRecord stored = copy(record);
+
+        assertSucceedsOrNamesACorrection(run(stored), stored);
+
+        assertEquals(stored.text(), Files.readString(directory.resolve("saved/run.json")));
+        assertEquals(
+                ExitCode.USAGE, run(stored, "--set", "network.latency=77ms").exitCode());
+    }
+
+    @ParameterizedTest
+    @MethodSource("records")
+    void onlyAStudentsOwnChangeIsRejected(Path record) throws IOException, BrokenRecordException {
+        StoredRecord stored = copy(record);
+
+        Shell.Said said = Shell.in(directory).run("replay", "saved", "--run-programs", "--against", scenario(stored));
+
+        if (stored.changes().orElseThrow().values().isEmpty()) {
+            assertSucceedsOrNamesACorrection(said, stored);
+        } else {
+            assertEquals(ExitCode.FAILED, said.exitCode(), said.out());
+        }
+    }
+
+    private static void assertSucceedsOrNamesACorrection(Shell.Said said, StoredRecord stored) {
+        if (said.exitCode() != ExitCode.OK) {
+            said.assertSays(ExitCode.DIVERGED, stored.origin().build().release(), "corrected since");
+        }
+    }
+
+    private Shell.Said run(StoredRecord stored, String... more) {
+        List<String> words = new ArrayList<>(List.of("run", scenario(stored), "--out", "saved"));
+        words.add("--seed=" + stored.fields().get("seedText"));
+        stored.changes().orElseThrow().values().forEach((path, value) -> words.add("--set=" + path + "=" + value));
+        words.addAll(List.of(more));
+        return Shell.in(directory).run(words.toArray(String[]::new));
+    }
+
+    private String scenario(StoredRecord stored) {
+        String name = String.valueOf(stored.fields().get("scenario"));
+        return Files.exists(directory.resolve(name + ".yaml")) ? name + ".yaml" : name;
+    }
+
+    /** Copies a record into the folder "saved", and the inputs of its command beside that folder. */
+    private StoredRecord copy(Path record) throws IOException, BrokenRecordException {
+        Files.copy(RELEASES.resolve("f74f4d45/files/three.yaml"), directory.resolve("three.yaml"));
+        try (DirectoryStream<Path> inputs =
+                Files.newDirectoryStream(RELEASES.resolve(record).getParent(), "*.{yaml,py,java,csv}")) {
+            for (Path input : inputs) {
+                Files.copy(input, directory.resolve(input.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        byte[] content = Files.readAllBytes(RELEASES.resolve(record).resolve("run.json"));
+        Files.write(Files.createDirectory(directory.resolve("saved")).resolve("run.json"), content);
+        StoredRecord stored = StoredRecord.parse(content);
+        if (stored.origin().programs().isPresent()) {
+            PythonLab.assumePython();
+        }
+        return stored;
+    }
+}
