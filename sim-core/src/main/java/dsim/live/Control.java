@@ -46,7 +46,10 @@ final class Control implements HostControl<Input.Planned> {
         if (afterNanos == 0) {
             startingAtOnce.add(node);
         } else {
-            tasks.add(new Task(afterNanos, Long.MIN_VALUE + added++, () -> sockets.admit(node)));
+            tasks.add(new Task(afterNanos, Long.MIN_VALUE + added++, () -> {
+                sockets.listenAgain(node);
+                sockets.admit(node);
+            }));
         }
     }
 

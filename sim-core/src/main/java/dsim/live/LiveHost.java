@@ -1,6 +1,7 @@
 package dsim.live;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Storage;
@@ -83,7 +84,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     }
 
     /**
-     * Creates a node that listens. Its port is bound at once; connections wait until the node starts.
+     * Creates a node that listens. Its port is bound at once; connections wait until the run begins.
      *
      * @param name unique on this host
      * @param listen where it listens; port 0 selects a free port
@@ -146,7 +147,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     /**
      * Sets the actor of a node.
      *
-     * @param startAfter when the node starts, after the beginning of the run
+     * @param startAfter when the node starts, after the beginning of the run. Until then it is down: it refuses connections, and loses datagrams
      * @throws IllegalArgumentException if there is no such node
      */
     @SuppressWarnings("unchecked") // as in add
@@ -183,6 +184,8 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
      * @throws UncheckedIOException if a storage could not read or write
      */
     public LiveSummary run(Optional<Duration> timeLimit) {
+        sockets.closeUntilStart(
+                Maps.filterValues(startDelays, delay -> !delay.isZero()).keySet());
         sockets.begin();
         startDelays.forEach((node, delay) -> control.start(node, delay.toNanos()));
         boolean isInterrupted = false;

@@ -118,6 +118,11 @@ final class LiveNode implements Context<Object, Object> {
         return isCrashed;
     }
 
+    /** The number of starts so far. */
+    int starts() {
+        return starts;
+    }
+
     boolean isPaused() {
         return isPaused;
     }

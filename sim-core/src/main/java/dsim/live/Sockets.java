@@ -4,6 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.codec.Deadlines;
 import dsim.live.control.Script;
@@ -84,7 +85,7 @@ final class Sockets implements IoDriver {
     final ConversationLog conversations = new ConversationLog();
     private final TimerQueue timers =
             new TimerQueue(loop, this::nanos, (node, number) -> step(node, at -> node.fireTimer(at, number)));
-    final StorageThread storages = new StorageThread(this::stored, this::broken);
+    final StorageThread storages = new StorageThread(this::broken);
     private final Map<LiveNode, Deadlines> deadlines = new LinkedHashMap<>();
     private final Map<LiveNode, Channel> listening = new LinkedHashMap<>();
     private final Map<Channel, LiveNode> nodesByChannel = new LinkedHashMap<>();
@@ -94,6 +95,7 @@ final class Sockets implements IoDriver {
     private final ListMultimap<LiveNode, LongConsumer> deferred = ArrayListMultimap.create();
     private final Consumer<NodeFailure> failed;
     private final Consumer<Throwable> broken;
+    private final ReservedPorts reserved = new ReservedPorts();
     private final DelayLine delayed = new DelayLine(this);
     private Script script = Script.EMPTY;
     private volatile boolean isOver;
@@ -220,6 +222,14 @@ final class Sockets implements IoDriver {
         }
     }
 
+    /** Closes the ports of nodes that start later, so that they are down until then. Not called on the event loop. */
+    void closeUntilStart(Set<LiveNode> late) {
+        Map<LiveNode, Channel> channels = Maps.filterKeys(listening, late::contains);
+        channels.values().forEach(channel -> channel.close().awaitUninterruptibly());
+        loop.schedule(() -> channels.keySet().forEach(reserved::add), 1, TimeUnit.NANOSECONDS)
+                .awaitUninterruptibly(); // the ports are free in the next turn
+    }
+
     // ---- the run
 
     /** Sets the beginning of the run. */
@@ -236,7 +246,7 @@ final class Sockets implements IoDriver {
     /** Starts a node, and then accepts connections and datagrams. */
     void admit(LiveNode node) {
         step(node, node::start);
-        listenIfRunning(node);
+        loop.execute(() -> listenIfRunning(node)); // a new listening channel is ready only after the present task
     }
 
     private void listenIfRunning(LiveNode node) {
@@ -246,14 +256,16 @@ final class Sockets implements IoDriver {
         }
     }
 
-    /** Binds the port of a crashed node again. */
+    /** Binds the port of a node that was down. */
     void listenAgain(LiveNode node) {
         if (listening.containsKey(node)) {
+            reserved.release(node);
             nodesByChannel.remove(listening.get(node));
             try {
                 serve(node, udpEndpoints.containsKey(node) ? bindDatagram(node.address) : bindStream(node.address));
             } catch (EndpointException e) {
-                throw new UncheckedIOException(new IOException(node + " cannot restart: " + e.getMessage(), e));
+                throw new UncheckedIOException(new IOException(
+                        node + " cannot " + (node.isCrashed() ? "restart: " : "start: ") + e.getMessage(), e));
             }
         }
     }
@@ -322,8 +334,11 @@ final class Sockets implements IoDriver {
         broken.accept(thrown);
     }
 
-    private void stored(LiveNode node, Object answer) {
-        loop.execute(() -> step(node, at -> node.receiveStored(at, answer)));
+    /** Delivers an answer of a storage, unless the actor that has asked for it has crashed. */
+    private void stored(LiveNode node, int start, Object answer) {
+        if (node.starts() == start) {
+            step(node, at -> node.receiveStored(at, answer));
+        }
     }
 
     /** Makes the end of the current step flush a channel. */
@@ -461,7 +476,8 @@ final class Sockets implements IoDriver {
 
     @Override
     public void store(LiveNode node, Object request) {
-        storages.handle(node, request);
+        int start = node.starts();
+        storages.handle(node, request, answer -> loop.execute(() -> stored(node, start, answer)));
     }
 
     @Override
@@ -500,6 +516,7 @@ final class Sockets implements IoDriver {
         try {
             loop.submit(() -> {
                         listening.values().forEach(Channel::close);
+                        listening.keySet().forEach(reserved::release);
                         ImmutableList.copyOf(connections).forEach(TcpConnection::finish);
                     })
                     .await(GRACE_MILLIS);

@@ -8,7 +8,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -22,7 +21,6 @@ final class StorageThread {
     private static final int PENDING_MAX = 1024;
     private static final long GRACE_SECONDS = 5;
 
-    private final BiConsumer<LiveNode, Object> answered;
     private final Consumer<Throwable> failed;
     private final Map<LiveNode, Storage<Object>> storages = new HashMap<>();
     private final Semaphore free = new Semaphore(PENDING_MAX);
@@ -30,13 +28,11 @@ final class StorageThread {
             1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DefaultThreadFactory("dsim-storage", true));
 
     /**
-     * No storages yet. The callbacks run on the storage thread.
+     * No storages yet. All callbacks run on the storage thread.
      *
-     * @param answered receives answers
      * @param failed receives exceptions of storages
      */
-    StorageThread(BiConsumer<LiveNode, Object> answered, Consumer<Throwable> failed) {
-        this.answered = answered;
+    StorageThread(Consumer<Throwable> failed) {
         this.failed = failed;
     }
 
@@ -45,7 +41,7 @@ final class StorageThread {
     }
 
     /** Handles a request later. */
-    void handle(LiveNode node, Object request) {
+    void handle(LiveNode node, Object request, Consumer<Object> answered) {
         Storage<Object> storage = storages.get(node);
         if (storage == null) {
             throw new IllegalStateException(node + " has no storage");
@@ -53,7 +49,7 @@ final class StorageThread {
         free.acquireUninterruptibly();
         thread.execute(() -> {
             try {
-                storage.handle(request).ifPresent(answer -> answered.accept(node, answer));
+                storage.handle(request).ifPresent(answered);
             } catch (RuntimeException | Error thrown) {
                 failed.accept(thrown);
             } finally {

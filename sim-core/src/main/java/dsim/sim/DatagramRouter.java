@@ -98,8 +98,9 @@ final class DatagramRouter implements Router {
         node.onMessage(sender, message);
     }
 
-    private void drop(Address from, Address to, Object message, long id, int size, DropReason reason) {
-        trace.emit(Kind.DROP, scheduler.now(), from, to, message, id, size, reason.toString());
+    private void drop(Address from, Address to, Object payload, long id, int size, DropReason reason) {
+        trace.emit(
+                Kind.DROP, scheduler.now(), from, to, MessageEncoder.messageOf(payload), id, size, reason.toString());
     }
 
     /** Does nothing: datagrams have no connections. */

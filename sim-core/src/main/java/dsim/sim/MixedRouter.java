@@ -36,6 +36,11 @@ record MixedRouter(Router direct, StreamRouter streams, SocketRouter sockets) im
     }
 
     @Override
+    public void beforeCrash(SimNode node) {
+        sockets.beforeCrash(node);
+    }
+
+    @Override
     public void onCrash(SimNode node) {
         direct.onCrash(node);
         sockets.onCrash(node);

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * Election} that p1 sends to p3.
  *
  * @param type see {@link MessageTypes}
- * @param number from 1, in the order of sending
+ * @param number from 1, in the order of sending, over all connections
  */
 public record MessageIdentity(Address from, Address to, String type, long number) {
 
@@ -20,6 +20,8 @@ public record MessageIdentity(Address from, Address to, String type, long number
     /** Counts the messages of a run. */
     public static final class Counter {
 
+        private static final int FIRST_EPHEMERAL_PORT = 49152;
+
         private record Kind(Address from, Address to, String type) {}
 
         private final Map<Kind, Long> sent = new HashMap<>();
@@ -27,7 +29,14 @@ public record MessageIdentity(Address from, Address to, String type, long number
         /** The identity of the next message that is sent. Has to be called once for each {@link TraceEvent.Kind#SEND}. */
         public MessageIdentity next(Address from, Address to, Object message) {
             String type = MessageTypes.nameOf(message);
-            return new MessageIdentity(from, to, type, sent.merge(new Kind(from, to, type), 1L, Long::sum));
+            Address node = receivingNode(from, to);
+            return new MessageIdentity(from, node, type, sent.merge(new Kind(from, node, type), 1L, Long::sum));
+        }
+
+        /** An answer to an ephemeral port is a message to the client's node. As in {@link #parse}, all nodes have the same port. */
+        private static Address receivingNode(Address from, Address to) {
+            boolean isEphemeral = to.port() >= FIRST_EPHEMERAL_PORT && from.port() < FIRST_EPHEMERAL_PORT;
+            return isEphemeral ? Address.of(to.host(), from.port()) : to;
         }
     }
 

@@ -11,9 +11,11 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
+import dsim.actor.ByteString;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Observation;
+import dsim.actor.Storage;
 import dsim.codec.ByteSink;
 import dsim.codec.Codec;
 import dsim.codec.Decoded;
@@ -22,6 +24,7 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.fault.Fault;
 import dsim.fault.Target;
+import dsim.live.Input.Planned.Act;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -35,11 +38,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The guarantees that actors have on every host. The simulator and the live host each extend this test. */
+/** The guarantees that actors have on every host. The simulator, its sockets and the live host each extend this test. */
 public abstract class HostContract {
 
     /** The messages of the test actors. */
@@ -50,6 +57,9 @@ public abstract class HostContract {
 
         /** A text. */
         record Text(String value) implements Word {}
+
+        /** A message of an {@link ActorScript}: hop 0 is sent by a line, hop 1 answers it, and so on. */
+        record Letter(int line, int hop, String padding) implements Word {}
 
         /** The smallest number. */
         Word ROUND = new Number(1);
@@ -66,6 +76,17 @@ public abstract class HostContract {
 
         /** The test is complete: the run can end. */
         record Enough() implements Told {}
+    }
+
+    /**
+     * Something that the host does to a node. The message of a request is the position of its cue, as a {@link Word.Number}.
+     *
+     * @param isAtOnce whether it directly follows the previous cue; otherwise the nodes come to rest first
+     */
+    public record Cue(String node, Act act, boolean isAtOnce) {
+        public Cue(String node, Act act) {
+            this(node, act, false);
+        }
     }
 
     /** A host with its nodes. */
@@ -86,12 +107,27 @@ public abstract class HostContract {
         /** Applies a fault to the links from the beginning of the run. The fault names a node as {@code NAME:1}. */
         void disturb(Fault fault);
 
+        void startLate(String name, Duration at);
+
+        void store(String name, Storage<Word> storage);
+
+        /** Carries out cues, and then ends the run when the nodes have come to rest. */
+        void follow(List<Cue> cues);
+
+        /** Adds a program that shuts down its sending side after a request. The result is all that it has received, after the run. */
+        Supplier<ByteString> askAndHalfClose(Address server, ByteString request);
+
         /** Runs until {@link Told.Enough} is emitted, or for a time that no test needs. */
         void run(BiConsumer<String, TraceEvent> reported);
     }
 
     /** Creates a host without nodes. */
     protected abstract Stage stage();
+
+    /** Whether events describe the traffic of sockets, as for programs. Then bytes count as delivered before they are decoded. */
+    protected boolean tracesAtSockets() {
+        return false;
+    }
 
     /** One byte per number; 255 is malformed; frames do not contain the sender. */
     private record ByteWire(Kind kind) implements Transport<Word> {
@@ -175,6 +211,11 @@ public abstract class HostContract {
 
     private static String text(Object word) {
         return word instanceof Word.Number number ? String.valueOf(number.value()) : ((Word.Text) word).value();
+    }
+
+    /** The events of messages whose connection is refused. */
+    private String refusals(int messages) {
+        return tracesAtSockets() ? "drop refused ".repeat(messages) : "";
     }
 
     private String story(String node) {
@@ -504,7 +545,7 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals("sent REFUSED absent end!", story("a"));
+        assertEquals("sent " + refusals(2) + "REFUSED absent end!", story("a"));
     }
 
     @Test
@@ -525,7 +566,7 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals("UNRESOLVED", story("a"));
+        assertEquals(tracesAtSockets() ? "drop unresolved UNRESOLVED" : "UNRESOLVED", story("a"));
     }
 
     @Test
@@ -541,7 +582,7 @@ public abstract class HostContract {
 
             @Override
             public void onDisconnect(Address peer, DisconnectReason why) {
-                if (why == DisconnectReason.RESET) {
+                if (why != DisconnectReason.REFUSED) {
                     context.send(b, ROUND);
                 } else {
                     enough();
@@ -553,7 +594,7 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals("RESET REFUSED", story("a"));
+        assertEquals(tracesAtSockets() ? "CLOSED drop refused REFUSED" : "RESET REFUSED", story("a"));
         assertEquals("1", story("b"));
     }
 
@@ -824,6 +865,212 @@ public abstract class HostContract {
         assertEquals("REFUSED open! 2", story("a"));
     }
 
+    @Test
+    void givesEachConnectionItsOwnCodec() {
+        stage.join("a", new StampedWire());
+        Address b = stage.join("b", new StampedWire());
+        stage.play("a", context -> new Script(context) {
+            @Override
+            public void onStart() {
+                context.send(b, ROUND);
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                context.close(b);
+                if (message.equals(new Word.Number(6))) {
+                    enough();
+                } else {
+                    context.send(b, message);
+                }
+            }
+        });
+        stage.play("b", context -> (from, message) -> {
+            context.send(from, new Word.Number(((Word.Number) message).value() + 1));
+            context.close(from);
+        });
+
+        run();
+
+        assertEquals("2 3 4 5 6", story("a"));
+    }
+
+    @Test
+    void answersAClientThatHasHalfClosed() {
+        Supplier<ByteString> answer = stage.askAndHalfClose(stage.join("b", FOREIGN), ByteString.ofHex("01"));
+        stage.play("b", context -> new Script(context) {
+            private Optional<Address> client = Optional.empty();
+
+            @Override
+            public void onDisconnect(Address peer, DisconnectReason why) {
+                if (client.isEmpty()) {
+                    client = Optional.of(peer);
+                    after(20, "answer");
+                }
+            }
+
+            @Override
+            public void onTimer(Wait timer) {
+                context.send(client.orElseThrow(), new Word.Number(2));
+                context.close(client.orElseThrow());
+                enough();
+            }
+        });
+
+        run();
+
+        assertEquals(ByteString.ofHex("02"), answer.get());
+    }
+
+    // ---- starts, restarts and pauses
+
+    /** Passes each request on to a peer. */
+    private static ActorFactory<Word, Wait> forwarding(Address to) {
+        return context -> (from, message) -> context.send(to, message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void receivesNothingThatWasSentBeforeItsStart(boolean isStream) {
+        Address a = stage.join("a", isStream ? FOREIGN : DATAGRAM);
+        Address b = stage.join("b", isStream ? FOREIGN : DATAGRAM);
+        stage.play("a", context -> new Script(context) {
+            @Override
+            public void onStart() {
+                context.send(b, ROUND);
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                context.send(b, message);
+            }
+        });
+        stage.play("b", context -> new Script(context) {
+            @Override
+            public void onStart() {
+                context.send(a, new Word.Number(2));
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                enough();
+            }
+        });
+        stage.startLate("b", Duration.ofMillis(50));
+
+        run();
+
+        assertEquals("2", story("b"));
+        assertEquals(isStream, story("a").contains("REFUSED"), story("a"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartsWithNothingButItsPersistedState(boolean isStream) {
+        stage.join("a", isStream ? STREAM : DATAGRAM);
+        stage.play("a", forwarding(stage.join("b", isStream ? STREAM : DATAGRAM)));
+        stage.play("b", context -> new Script(context) {
+            @Override
+            public void onStart() {
+                says("has-" + context.restoredState().map(HostContract::text).orElse("none"));
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                context.persist(message);
+            }
+        });
+        Cue send = new Cue("a", Act.REQUEST);
+        Cue crash = new Cue("b", Act.CRASH);
+        stage.follow(List.of(
+                send, crash, send, new Cue("b", Act.RESTART), send, crash, new Cue("b", Act.RESTART_WITHOUT_STATE)));
+
+        run();
+
+        assertEquals("has-none 0 has-0 4 has-none", story("b"));
+    }
+
+    @Test
+    void getsNoAnswerThatItsStorageOwesToItsPredecessor() {
+        CountDownLatch starts = new CountDownLatch(2);
+        Thread simulator = Thread.currentThread();
+        stage.join("a", new Transport<>() {
+            @Override
+            public Codec<Word> codec(Address self) {
+                return FOREIGN.codec(self);
+            }
+
+            @Override
+            public Optional<Class<Word>> recordedMessages() {
+                return Optional.of(Word.class);
+            }
+        });
+        stage.store("a", request -> {
+            if (!Thread.currentThread().equals(simulator)) {
+                Uninterruptibles.awaitUninterruptibly(starts);
+            }
+            return Optional.of(request);
+        });
+        stage.play("a", context -> new Script(context) {
+            @Override
+            public void onStart() {
+                starts.countDown();
+            }
+
+            @Override
+            public void onMessage(Address from, Word message) {
+                if (from.equals(Storage.ADDRESS)) {
+                    says("stored-" + text(message));
+                    enough();
+                } else {
+                    context.send(Storage.ADDRESS, message);
+                    after(600_000, "waiting");
+                }
+            }
+        });
+        stage.follow(List.of(
+                new Cue("a", Act.REQUEST),
+                new Cue("a", Act.CRASH, true),
+                new Cue("a", Act.RESTART, true),
+                new Cue("a", Act.REQUEST)));
+
+        run();
+
+        assertTrue(story("a").endsWith("stored-3"), story("a"));
+    }
+
+    @Test
+    void handlesMessagesTimersAndDisconnectsOnlyAfterAPause() {
+        stage.join("a", STREAM);
+        Address b = stage.join("b", STREAM);
+        stage.play("a", context -> (from, message) -> {
+            context.send(b, message);
+            context.close(b);
+        });
+        stage.play("b", context -> (from, message) -> {
+            if (message.equals(new Word.Number(0))) {
+                context.setTimer(new Wait("due"), Duration.ofMillis(1));
+            }
+        });
+        stage.follow(List.of(
+                new Cue("b", Act.REQUEST),
+                new Cue("b", Act.PAUSE, true),
+                new Cue("a", Act.REQUEST),
+                new Cue("b", Act.RESUME)));
+        List<TraceEvent.Kind> kinds = new ArrayList<>();
+
+        stage.run((node, event) -> {
+            if (node.equals("b")) {
+                kinds.add(event.kind());
+            }
+        });
+
+        assertEquals(
+                "[PAUSE, RESUME, TIMER, DELIVER, DISCONNECT]",
+                kinds.subList(kinds.indexOf(TraceEvent.Kind.PAUSE), kinds.size())
+                        .toString());
+    }
+
     // ---- malformed messages
 
     @Test
@@ -879,8 +1126,8 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals("1 MALFORMED", story("b"));
-        assertEquals("RESET", story("a").replaceAll(" ?drop (malformed|down) ?", ""));
+        assertEquals(tracesAtSockets() ? "1 255 MALFORMED" : "1 MALFORMED", story("b"));
+        assertEquals("RESET", story("a").replaceAll(" ?drop (malformed|down|closed) ?", ""));
     }
 
     @Test
@@ -892,8 +1139,8 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals("1 2", story("b"));
-        assertEquals("drop malformed", story("a"));
+        assertEquals("1 2", tracesAtSockets() ? story("b").replace("255 ", "") : story("b"));
+        assertEquals(tracesAtSockets() ? "" : "drop malformed", story("a"));
     }
 
     // ---- datagrams

@@ -9,7 +9,6 @@ import dsim.scenarios.explore.Branch.Choice;
 import dsim.scenarios.explore.Branch.Phase;
 import dsim.scenarios.explore.Branch.Position;
 import dsim.scenarios.explore.Deviation.Kind;
-import dsim.scenarios.model.Group;
 import dsim.trace.MessageIdentity;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -78,7 +77,7 @@ final class Choices implements TraceSink {
 
     private void onSend(long now, MessageIdentity message) {
         Position position = new Position(now, Phase.SEND, sends++);
-        Address receiver = Group.address(message.to().host());
+        Address receiver = message.to();
         if (receiver.equals(message.from()) || exploration.indexOf(receiver) < 0) {
             return;
         }

@@ -13,10 +13,6 @@ import java.util.Optional;
 
 /**
  * A difference from the base run. It is an ordinary fault, so that a scenario file can contain it.
- *
- * <p>The failing scenario that {@code explore} saves may contain a {@code cut} or a {@code slow} with {@code for: 1ns}. This fault hits
- * only the messages that are sent at that instant. dsim uses it for messages to a client's temporary port, which the faults {@code lose}
- * and {@code delay} cannot name.
  */
 public sealed interface Deviation {
 
@@ -51,13 +47,7 @@ public sealed interface Deviation {
     record Lose(long atNanos, MessageIdentity message) implements Deviation {
         @Override
         public FaultSchedule.Entry entry() {
-            return hasName(message)
-                    ? fault(0, 0, new Fault.LoseMessage(message), "lose " + message)
-                    : fault(
-                            atNanos,
-                            1,
-                            new Fault.Cut(target(message.from()), target(message.to()), false),
-                            "cut {" + link(message) + "}");
+            return fault(0, 0, new Fault.LoseMessage(message), "lose " + message);
         }
     }
 
@@ -67,13 +57,7 @@ public sealed interface Deviation {
         public FaultSchedule.Entry entry() {
             Duration by = Duration.ofNanos(byNanos);
             String rest = ", by: " + Quantity.DURATION.text(byNanos) + "}";
-            return hasName(message)
-                    ? fault(0, 0, new Fault.DelayMessage(message, by), "delay {message: " + message + rest)
-                    : fault(
-                            atNanos,
-                            1,
-                            new Fault.Slow(target(message.from()), target(message.to()), false, 1, by),
-                            "slow {" + link(message) + rest);
+            return fault(0, 0, new Fault.DelayMessage(message, by), "delay {message: " + message + rest);
         }
     }
 
@@ -95,15 +79,6 @@ public sealed interface Deviation {
         public FaultSchedule.Entry entry() {
             return fault(atNanos, forNanos, new Fault.Pause(target(node)), "pause " + node.host());
         }
-    }
-
-    /** A scenario cannot name an answer to an ephemeral port. Instead, its link is affected for one nanosecond. */
-    private static boolean hasName(MessageIdentity message) {
-        return message.to().equals(Group.address(message.to().host()));
-    }
-
-    private static String link(MessageIdentity message) {
-        return "from: " + message.from().host() + ", to: " + message.to().host();
     }
 
     private static Target target(Address node) {

@@ -51,7 +51,7 @@ public final class PacketCapture implements TraceSink {
     /** The most data in one packet. Longer frames take several on a stream, and are cut in a datagram. */
     private static final int DATA_MAX = 65_000;
 
-    private record Message(long atNanos, MessageIdentity identity, Object content) {}
+    private record Message(long atNanos, MessageIdentity identity, Address to, Object content) {}
 
     /** One direction of a connection. */
     private record Link(Address from, Address to) {}
@@ -77,7 +77,7 @@ public final class PacketCapture implements TraceSink {
             if (filter.selects(
                             event.timeNanos(), event.node().host(), event.peer().host())
                     && filter.selects(event.subject())) {
-                messages.add(new Message(event.timeNanos(), identity, event.subject()));
+                messages.add(new Message(event.timeNanos(), identity, event.peer(), event.subject()));
             }
         }
     }
@@ -100,7 +100,7 @@ public final class PacketCapture implements TraceSink {
             group.addresses().forEach(node -> transports.put(node, transport));
         }
         transports.keySet().forEach(this::host);
-        messages.forEach(message -> host(message.identity().to()));
+        messages.forEach(message -> host(message.to()));
         block(
                 SECTION_BLOCK,
                 body(16).putInt(BYTE_ORDER)
@@ -121,7 +121,7 @@ public final class PacketCapture implements TraceSink {
         names();
         Map<Link, Codec<?>> codecs = new LinkedHashMap<>();
         for (Message message : messages) {
-            Link link = new Link(message.identity().from(), message.identity().to());
+            Link link = new Link(message.identity().from(), message.to());
             Transport<?> transport = transports.get(link.from());
             if (transport != null) {
                 Codec<?> codec = codecs.computeIfAbsent(link, any -> transport.codec(link.from()));

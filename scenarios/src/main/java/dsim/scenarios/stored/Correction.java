@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import dsim.algorithm.Revision;
 import dsim.codec.Transport;
 import dsim.fault.FaultKind;
@@ -15,9 +14,8 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Language;
 import dsim.sim.Encoding;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A revision that concerns the runs of a scenario.
@@ -63,6 +61,27 @@ public record Correction(String owner, Revision revision) {
     private static final Revision OWN_CODECS = new Revision(
             18, "the end of a connection does not disturb the decoding of the next one", ImmutableSet.of());
 
+    private static final Revision PAUSED_TIMEOUTS =
+            new Revision(19, "a paused actor learns of a connection's timeout only when it resumes", ImmutableSet.of());
+
+    private static final Revision FAULTS_OF_ANSWERS =
+            new Revision(20, "'lose' and 'delay' also hit answers over TCP", ImmutableSet.of());
+
+    private static final Revision ACTORS_ON_SOCKETS = new Revision(
+            21,
+            "actors answer programs as they do live, and their messages to a closed port count as sent and dropped",
+            ImmutableSet.of());
+
+    private static final Revision ENCODED_DROPS = new Revision(
+            22,
+            "elections take dropped messages into account also if they were encoded",
+            ImmutableSet.of("election.first"));
+
+    private static final Revision LOST_AFTER_GAP = new Revision(
+            23,
+            "messages of programs that follow a lost segment count as dropped",
+            ImmutableSet.of("messages.dropped", "messages.in-flight", "dropped.by-reason"));
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -99,7 +118,12 @@ public record Correction(String owner, Revision revision) {
             new Revision(15, "if nothing more can happen, an open deadline is missed", ImmutableSet.of("eventually")),
             EXCUSES,
             NUMBERED_LEADERS,
-            OWN_CODECS);
+            OWN_CODECS,
+            PAUSED_TIMEOUTS,
+            FAULTS_OF_ANSWERS,
+            ACTORS_ON_SOCKETS,
+            ENCODED_DROPS,
+            LOST_AFTER_GAP);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -123,7 +147,14 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(MOVED_DEADLINES) || movesDeadlines(scenario))
                 .filter(each -> !each.revision.equals(AMBIGUOUS_LEADER) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(NUMBERED_LEADERS) || scenario.hasPrograms())
-                .filter(each -> !each.revision.equals(OWN_CODECS) || encodes(scenario, Transport.Kind.STREAM))
+                .filter(each -> !each.revision.equals(OWN_CODECS) || encodes(scenario, actorStreams(scenario)))
+                .filter(each -> !each.revision.equals(PAUSED_TIMEOUTS) || mayPauseConnections(scenario))
+                .filter(each -> !each.revision.equals(FAULTS_OF_ANSWERS) || mayAimAtAnswers(scenario))
+                .filter(each -> !each.revision.equals(ACTORS_ON_SOCKETS)
+                        || (scenario.hasPrograms() && !actorStreams(scenario).isEmpty()))
+                .filter(each -> !each.revision.equals(ENCODED_DROPS) || encodes(scenario, actorTransports(scenario)))
+                .filter(each ->
+                        !each.revision.equals(LOST_AFTER_GAP) || (scenario.hasPrograms() && !usesReno(scenario)))
                 .filter(each -> !each.revision.equals(EXCUSES)
                         || movesDeadlines(scenario)
                         || FaultPeriod.mayEndEarly(scenario.faults()))
@@ -149,17 +180,36 @@ public record Correction(String owner, Revision revision) {
         return scenario.withDrawnFaults().faults().entries().stream().anyMatch(FaultSchedule.Entry::isRandom);
     }
 
-    /** Whether actors may exchange messages of this kind as bytes. */
-    private static boolean encodes(Scenario scenario, Transport.Kind kind) {
-        Set<Transport<?>> transports = Sets.newIdentityHashSet();
-        actorTransports(scenario).filter(transport -> transport.kind() == kind).forEach(transports::add);
-        return transports.size() > (scenario.network().bytes() == Encoding.ALWAYS ? 0 : 1);
+    /** Whether actors with these transports exchange bytes. Like the simulator, it compares the transports by identity. */
+    private static boolean encodes(Scenario scenario, List<Transport<?>> transports) {
+        return transports.stream()
+                .anyMatch(
+                        each -> each != transports.get(0) || scenario.network().bytes() == Encoding.ALWAYS);
     }
 
-    private static Stream<Transport<?>> actorTransports(Scenario scenario) {
+    private static boolean mayPauseConnections(Scenario scenario) {
+        return !actorStreams(scenario).isEmpty()
+                && scenario.withDrawnFaults().faults().entries().stream()
+                        .anyMatch(entry -> entry.fault().kind() == FaultKind.PAUSE);
+    }
+
+    private static boolean mayAimAtAnswers(Scenario scenario) {
+        return !actorStreams(scenario).stream().allMatch(Transport::carriesSender)
+                && scenario.faults().entries().stream()
+                        .anyMatch(entry -> entry.fault().singleMessage().isPresent());
+    }
+
+    private static List<Transport<?>> actorStreams(Scenario scenario) {
+        return actorTransports(scenario).stream()
+                .filter(transport -> transport.kind() == Transport.Kind.STREAM)
+                .toList();
+    }
+
+    private static List<Transport<?>> actorTransports(Scenario scenario) {
         return scenario.groups().stream()
                 .filter(group -> !group.runsPrograms())
-                .map(group -> group.program().transport());
+                .<Transport<?>>map(group -> group.program().transport())
+                .toList();
     }
 
     private static boolean hasJava(Scenario scenario) {

@@ -60,6 +60,9 @@ public interface Kernel {
         trace(TraceEvent.Kind.DROP, packet, reason.toString());
     }
 
+    /** Reports a message that has arrived, but follows a segment that never will. */
+    void loseWithConnection(Packet packet);
+
     /** Reports that {@link Host#poll} has an event for a node. */
     void onArrival(Address node);
 }
