@@ -45,6 +45,7 @@ import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.algorithms.torrent.swarm.SwarmPeer;
 import dsim.algorithms.torrent.swarm.Tracker;
 import dsim.algorithms.torrent.swarm.TrackerConfig;
+import dsim.algorithms.torrent.wire.FileTransport;
 import dsim.algorithms.torrent.wire.TorrentTransport;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
@@ -145,7 +146,9 @@ public final class BitTorrent implements AlgorithmProvider {
                 .tolerates(
                         (config, nodes) -> Tolerance.of(PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER, CLOCK))
                 .example("nodes: {server: {run: file-transfer}, client: {run: file-transfer, count: 10}}")
-                .transport(any -> TRANSPORT)
+                .transport(
+                        config -> new FileTransport(config.content().torrent().pieceLength()))
+                .revision(2, "encoded requests need no handshake")
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .assumes("the server does not crash: clients do not connect again")
                 .appearances(run -> TransferAppearances.ofServer(run.nodes()))
@@ -198,6 +201,15 @@ public final class BitTorrent implements AlgorithmProvider {
                         Downloads::slowdown))
                 .metric(DOWNLOADS.metric(
                         "downloads.completed", COUNT, "nodes that have received the file", Downloads::completed))
+                .revision(
+                        3,
+                        "a restart does not reset the time of a download",
+                        "distribution.time",
+                        "download.time",
+                        "download.slowdown",
+                        "downloads.completed",
+                        "swarm.downloading",
+                        "swarm.seeding")
                 .narrator(DistributionNarration::new)
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
     }

@@ -26,5 +26,5 @@ expect:
   - {always: peers-within-bandwidth}
   - {eventually: peers-complete, within: 125s, as-written: true}
   - {eventually: clients-complete, within: 275s, as-written: true}
-  - {eventually: running-peers-complete, says: "All running peers have the file after {value}."}
-  - {eventually: running-clients-complete, says: "All running clients of the server have the file after {value}."}
+  - {finally: running-peers-complete}
+  - {finally: running-clients-complete}

@@ -63,7 +63,11 @@ final class LiveJudge {
         this.registry = registry;
         this.firstRandomFault = written.faults().entries().size();
         this.scenario = plan.isAsPlanned() ? written.withDrawnFaults().withDrawnRequests() : written;
-        this.evaluator = plan.isAsPlanned() ? RunEvaluator.asPlanned(scenario) : new RunEvaluator(scenario);
+        // Events call the nodes by their names, so the parameters that checks read must do so too.
+        Scenario named = plan.scenario(registry, ImmutableMap.of());
+        this.evaluator = plan.isAsPlanned()
+                ? RunEvaluator.asPlanned(named.withDrawnFaults().withDrawnRequests())
+                : new RunEvaluator(named);
         this.targetsOfLinks = newTargets();
         this.network = plan.hasNetwork() ? Optional.of(network(known)) : Optional.empty();
         this.trail = network.map(any -> new TrailRecorder(scenario, evaluator::hasFailed));

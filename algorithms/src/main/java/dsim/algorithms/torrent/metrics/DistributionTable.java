@@ -87,7 +87,9 @@ public final class DistributionTable implements ReportObserver {
                 + Numbers.counted(party.nodes().size(), "node")
                 + (times.getCount() == 0
                         ? "."
-                        : ", in " + Numbers.grouped(times.getAverage(), 1) + "\u00a0s on average.");
+                        : ", in " + Numbers.grouped(times.getAverage(), 1)
+                                + "\u00a0s on average. The longest download takes " + Numbers.grouped(times.getMax(), 1)
+                                + "\u00a0s.");
     }
 
     private DoubleSummaryStatistics times(Party party) {

@@ -68,12 +68,9 @@ public final class Downloads implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof Joined joined && joined.missing() > 0) {
-            unfinished.add(event.node());
-        } else if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof Completed) {
+        if (event.kind() == TraceEvent.Kind.CRASH) {
             unfinished.remove(event.node());
-        }
-        if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Piece piece) {
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Piece piece) {
             Member member = members.get(event.peer().host());
             if (member != null) {
                 member.sent += piece.block().length();
@@ -85,16 +82,35 @@ public final class Downloads implements TraceSink {
 
     private void observe(TraceEvent event) {
         if (event.subject() instanceof Joined joined) {
-            members.put(
-                    event.node().host(), new Member(event.timeNanos(), joined.missing() == 0, joined.isFreeRider()));
+            onJoined(event, joined);
             return;
         }
         Member member = members.get(event.node().host());
         if (member != null && event.subject() instanceof Completed) {
-            member.completedAt = event.timeNanos();
-            lastCompletedAt = event.timeNanos();
+            onCompleted(event, member);
         } else if (member != null && event.subject() instanceof Left) {
             member.leftAt = event.timeNanos();
+        }
+    }
+
+    /** A download lasts from the first join until the node first has the file, however often the node restarts. */
+    private void onJoined(TraceEvent event, Joined joined) {
+        Member member = members.computeIfAbsent(
+                event.node().host(),
+                first -> new Member(event.timeNanos(), joined.missing() == 0, joined.isFreeRider()));
+        member.leftAt = NEVER;
+        if (joined.missing() == 0) {
+            onCompleted(event, member); // it may have crashed just after it had stored the last piece
+        } else if (!member.isComplete()) {
+            unfinished.add(event.node());
+        }
+    }
+
+    private void onCompleted(TraceEvent event, Member member) {
+        unfinished.remove(event.node());
+        if (!member.hasFile && !member.isComplete()) {
+            member.completedAt = event.timeNanos();
+            lastCompletedAt = event.timeNanos();
         }
     }
 

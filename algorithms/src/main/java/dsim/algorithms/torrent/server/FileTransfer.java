@@ -67,14 +67,20 @@ public final class FileTransfer implements Actor<TorrentMessage, Void> {
         }
     }
 
+    /** On real sockets, a message may name any range of bytes. */
+    private boolean isWholePiece(int piece, int begin, int length) {
+        return piece < torrent.pieces() && begin == 0 && length == torrent.lengthOf(piece);
+    }
+
     @Override
     public void onMessage(Address from, TorrentMessage message) {
-        if (message instanceof Request request) {
+        if (message instanceof Request request && isWholePiece(request.piece(), request.begin(), request.length())) {
             waiting.add(from);
             context.send(Storage.ADDRESS, new ReadBlock(request.piece(), request.begin(), request.length()));
         } else if (message instanceof BlockRead read) {
             context.send(waiting.remove(), new Piece(read.piece(), read.begin(), read.block()));
-        } else if (message instanceof Piece piece) {
+        } else if (message instanceof Piece piece
+                && isWholePiece(piece.piece(), piece.begin(), piece.block().length())) {
             context.send(Storage.ADDRESS, new WriteBlock(piece.piece(), piece.begin(), piece.block()));
             requestNext();
         } else if (message instanceof PieceStored piece) {

@@ -30,6 +30,9 @@ final class PeerFrames {
     /** The largest block or bitfield that a peer may send. */
     private static final int BLOCK_MAX = 1 << 19;
 
+    /** The bytes of a frame before its block: the length, the id, the piece and the offset. */
+    static final int BLOCK_HEADER_SIZE = 1 + 3 * Integer.BYTES;
+
     private static final byte[] PROTOCOL = "\u0013BitTorrent protocol".getBytes(StandardCharsets.US_ASCII);
     private static final int RESERVED_SIZE = 8;
     private static final int ID_SIZE = 20;
@@ -51,7 +54,7 @@ final class PeerFrames {
 
     /** The number of bytes of a block's frame. */
     static int size(Piece piece) {
-        return 1 + 3 * Integer.BYTES + piece.block().length();
+        return BLOCK_HEADER_SIZE + piece.block().length();
     }
 
     static void write(PeerMessage message, ByteSink out) {
@@ -113,11 +116,15 @@ final class PeerFrames {
 
     /** Reads a message; empty if it is incomplete. One of an unknown extension becomes {@link KeepAlive}. */
     static Optional<PeerMessage> read(ByteBuffer in) throws MalformedMessageException {
+        return read(in, BLOCK_MAX);
+    }
+
+    static Optional<PeerMessage> read(ByteBuffer in, int blockMax) throws MalformedMessageException {
         if (in.remaining() < Integer.BYTES) {
             return Optional.empty();
         }
         int size = in.getInt(in.position());
-        if (size < 0 || size > 1 + 2 * Integer.BYTES + BLOCK_MAX) {
+        if (size < 0 || size > 1 + 2 * Integer.BYTES + blockMax) {
             throw new MalformedMessageException("a message of " + Integer.toUnsignedString(size) + " bytes");
         } else if (in.remaining() < Integer.BYTES + size) {
             return Optional.empty();
@@ -152,7 +159,7 @@ final class PeerFrames {
             case CHOKE, UNCHOKE, INTERESTED, NOT_INTERESTED -> payload == 0;
             case HAVE -> payload == Integer.BYTES;
             case REQUEST, CANCEL -> payload == 3 * Integer.BYTES;
-            case PIECE -> payload > 2 * Integer.BYTES && payload <= 2 * Integer.BYTES + BLOCK_MAX;
+            case PIECE -> payload > 2 * Integer.BYTES;
             default -> true;
         };
         if (!isValid) {
