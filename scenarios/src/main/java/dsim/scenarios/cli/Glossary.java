@@ -17,25 +17,6 @@ final class Glossary {
     /** A paragraph such as {@code **shrink, shrinking**: To remove ...}. */
     private static final Pattern ENTRY = Pattern.compile("(?m)^\\*\\*(.+?)\\*\\*: ((?:.+\\n)+)");
 
-    /** The subject of each group of shipped scenarios. */
-    static final ImmutableMap<String, String> GROUPS = ImmutableMap.<String, String>builder()
-            .put("arbitrage", "profitable cycles in the rates of a price feed")
-            .put("berkeley", "clocks that agree on their average")
-            .put("bitcoin", "fetching a block, and the spread of a tampered one")
-            .put("bully", "leader election: the highest live node wins")
-            .put("chang-roberts", "leader election on a ring that forwards only higher ids")
-            .put("chord", "a distributed hash table on a ring")
-            .put("clocks", "clocks that follow a time server, and their errors")
-            .put("cristian", "an exercise on clocks that follow a time server")
-            .put("election", "whether an agreement on a leader lasts if messages are lost")
-            .put("gcd", "greetings and elections at a Group Coordinator Daemon")
-            .put("gossip", "an overlay that spreads messages and detects crashes")
-            .put("raft", "a replicated log with an elected leader")
-            .put("ring", "leader election in two laps of a ring")
-            .put("torrent", "distributing a file with BitTorrent")
-            .put("uppercase", "a first client and server, over UDP and TCP")
-            .buildOrThrow();
-
     private Glossary() {}
 
     /** The meaning of each term. The terms are in lower case, with hyphens in the place of spaces. */

@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -18,6 +17,7 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.playground.LivePage;
+import dsim.scenarios.registry.Lab;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,20 +35,6 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true)
 final class PlaygroundCommand implements Callable<Integer> {
-
-    /** The scenarios of the manual's page "The labs", in its order. */
-    private static final ImmutableList<String> LABS = ImmutableList.of(
-            "uppercase-datagram-lost",
-            "gcd-greetings",
-            "gcd-birthday-election",
-            "arbitrage-bellman-ford",
-            "chord-lab",
-            "bitcoin-lab",
-            "gossip-lab",
-            "cristian-lab",
-            "berkeley-lab",
-            "ring-process-five-starts",
-            "torrent-server-against-peers");
 
     private static final String FIRST = "ring-process-five-starts";
 
@@ -99,8 +85,8 @@ final class PlaygroundCommand implements Callable<Integer> {
     /** The labs come first, and the other scenarios follow below their algorithms. */
     private static ImmutableListMultimap<String, String> menu(Map<String, ParseResult> scenarios) {
         ImmutableListMultimap.Builder<String, String> menu = ImmutableListMultimap.builder();
-        LABS.stream().filter(scenarios::containsKey).forEach(lab -> menu.put("The labs", lab));
-        Maps.filterKeys(scenarios, name -> !LABS.contains(name))
+        Lab.scenarios().stream().filter(scenarios::containsKey).forEach(lab -> menu.put("The labs", lab));
+        Maps.filterKeys(scenarios, name -> !Lab.scenarios().contains(name))
                 .forEach((name, scenario) -> menu.put(family(scenario.orThrow()), name));
         return menu.build();
     }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The algorithms that scenarios can run, and their shipped scenarios. Descriptions are loaded on demand. */
 public final class AlgorithmRegistry {
@@ -56,13 +57,18 @@ public final class AlgorithmRegistry {
      * @param known the valid names
      */
     public static String hint(String name, Collection<String> known) {
-        String similar = Suggestions.to(name, known)
-                .map(nearest -> "'" + nearest + "'")
-                .orElseGet(() -> known.stream()
-                        .filter(each -> each.contains(name))
-                        .limit(SIMILAR_MAX)
-                        .map(each -> "'" + each + "'")
-                        .collect(Collectors.joining(" or ")));
+        Stream<String> labs = Lab.ALL.stream()
+                .filter(lab -> lab.isCalled(name))
+                .map(Lab::scenario)
+                .filter(known::contains);
+        Stream<String> others = Suggestions.to(name, known)
+                .map(Stream::of)
+                .orElseGet(() -> known.stream().filter(each -> each.contains(name)));
+        String similar = Stream.concat(labs, others)
+                .distinct()
+                .limit(SIMILAR_MAX)
+                .map(each -> "'" + each + "'")
+                .collect(Collectors.joining(" or "));
         return similar.isEmpty()
                 ? "See 'dsim list'. If it is in a jar of yours: --algorithms JAR"
                 : "Did you mean " + similar + "?";

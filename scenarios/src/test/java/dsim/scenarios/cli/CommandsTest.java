@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.registry.Lab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +67,11 @@ class CommandsTest {
                 .map(line -> line.replaceFirst(" .*", ""))
                 .toList();
         assertTrue(names.contains("bully-leader-crash"), said.out());
-        assertEquals(AlgorithmRegistry.ofClassPath().scenarios().names(), names);
+        assertEquals(
+                Stream.concat(Lab.scenarios().stream(), AlgorithmRegistry.ofClassPath().scenarios().names().stream())
+                        .distinct()
+                        .toList(),
+                names);
     }
 
     @ParameterizedTest
