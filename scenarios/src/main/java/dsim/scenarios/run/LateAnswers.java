@@ -1,0 +1,200 @@
+package dsim.scenarios.run;
+
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.fault.FaultKind;
+import dsim.network.DropReason;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the timeouts that expire while a request or its answer is still on its way.
+ *
+ * <p>A <em>step</em> is what an actor does with one input. The requests of a timer are the messages of the step that sets it. An
+ * answer is the first message back to the sender, in the step that receives a request or after a timer of that step. A timer is a
+ * timeout if it has the length of a {@link Timeout} parameter, or if it makes the actor close the request's connection.
+ */
+final class LateAnswers implements TraceSink {
+
+    /** Only the beginning of a long run is examined, which bounds the time and the memory. */
+    private static final long EVENTS_MAX = 100_000;
+
+    private static final int NAMED_MAX = 2;
+    private static final ImmutableSet<String> CUTTING =
+            ImmutableSet.of(FaultKind.CUT.toString(), FaultKind.PARTITION.toString());
+
+    private static final class Sent {
+        final String from;
+        final String to;
+
+        @Nullable
+        Sent answer;
+
+        boolean isOnItsWay = true;
+        boolean isLost;
+
+        Sent(String from, String to) {
+            this.from = from;
+            this.to = to;
+        }
+    }
+
+    private record TimerOfNode(String node, Object timer) {}
+
+    private record Wait(
+            long sinceNanos, List<Sent> requests, @Nullable Sent received) {}
+
+    /** A timeout has expired while {@code travelling}, which is the request or an answer to it, was on its way. */
+    private record Expiry(Timeout timeout, Sent request, Sent travelling) {
+
+        String sentence() {
+            return "After "
+                    + Numbers.seconds(timeout.length().toNanos() / 1e9) + ", " + request.from
+                    + " stops waiting, although "
+                    + (travelling.equals(request) ? "its request to " : "the answer of ") + request.to
+                    + " is still on its way. "
+                    + timeout.path()
+                            .map(path -> "That timeout is " + path + ".")
+                            .orElse("That timeout comes from the algorithm.");
+        }
+    }
+
+    private final Map<String, List<Timeout>> timeouts = new HashMap<>();
+    private final Map<Long, Sent> travelling = new HashMap<>();
+    private final Map<TimerOfNode, Wait> waits = new HashMap<>();
+    private final Map<String, Long> runningSince = new HashMap<>();
+    private final List<Expiry> expiries = new ArrayList<>();
+    private List<Sent> sentInStep = new ArrayList<>();
+    private @Nullable Sent receivedInStep;
+
+    /** The expiries that count only if the current step closes their connections. */
+    private final List<Expiry> ifClosed = new ArrayList<>();
+
+    /** The number of cuts in force. TCP holds messages back during a cut, which is not the fault of a timeout. */
+    private int cuts;
+
+    LateAnswers(Scenario scenario) {
+        for (Group group : scenario.groups()) {
+            if (!group.runsPrograms() && group.size() < EVENTS_MAX) {
+                List<Timeout> own = Timeout.of(group);
+                group.addresses().forEach(node -> timeouts.put(node.host(), own));
+            }
+        }
+    }
+
+    @Override
+    public boolean readsSizes() {
+        return false;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.index() > EVENTS_MAX || timeouts.isEmpty()) {
+            return;
+        }
+        String node = event.node().host();
+        switch (event.kind()) {
+            case START -> {
+                runningSince.put(node, event.timeNanos());
+                beginStep(null);
+            }
+            case RESUME -> runningSince.put(node, event.timeNanos());
+            case CRASH, PAUSE -> runningSince.remove(node);
+            case ACTION, DISCONNECT -> beginStep(null);
+            case DELIVER -> beginStep(endJourney(event));
+            case DROP -> onLostWithConnection(event);
+            case SEND -> onSend(event.message(), new Sent(node, event.peer().host()));
+            case TIMER_SET ->
+                waits.put(
+                        new TimerOfNode(node, event.subject()),
+                        new Wait(event.timeNanos(), sentInStep, receivedInStep));
+            case TIMER_CANCEL -> waits.remove(new TimerOfNode(node, event.subject()));
+            case TIMER -> onTimer(node, event);
+            case CLOSE ->
+                ifClosed.stream()
+                        .filter(expiry -> event.subject() instanceof Address peer
+                                && peer.host().equals(expiry.request().to))
+                        .forEach(expiries::add);
+            case FAULT -> cuts += CUTTING.contains(event.faultKind()) ? 1 : 0;
+            case FAULT_END -> cuts -= CUTTING.contains(event.faultKind()) ? 1 : 0;
+            default -> {}
+        }
+    }
+
+    /** A longer timeout would not have saved a lost message, unless it was lost because its connection was closed. */
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        Sent message = endJourney(drop);
+        if (message != null) {
+            message.isLost = !drop.reason().equals(DropReason.CLOSED.toString());
+        }
+    }
+
+    private @Nullable Sent endJourney(TraceEvent event) {
+        Sent message = travelling.remove(event.message());
+        if (message != null) {
+            message.isOnItsWay = false;
+        }
+        return message;
+    }
+
+    private void beginStep(@Nullable Sent received) {
+        sentInStep = new ArrayList<>();
+        receivedInStep = received;
+        ifClosed.clear();
+    }
+
+    private void onSend(long id, Sent message) {
+        travelling.put(id, message);
+        sentInStep.add(message);
+        if (receivedInStep != null && receivedInStep.answer == null && receivedInStep.from.equals(message.to)) {
+            receivedInStep.answer = message;
+        }
+    }
+
+    private void onTimer(String node, TraceEvent event) {
+        Wait wait = waits.remove(new TimerOfNode(node, event.subject()));
+        beginStep(wait == null ? null : wait.received());
+        List<Timeout> parameters = timeouts.get(node);
+        if (wait == null || parameters == null || cuts > 0) {
+            return;
+        }
+        long nanos = event.timeNanos() - wait.sinceNanos();
+        for (Sent request : wait.requests()) {
+            Sent late = request.isOnItsWay ? request : request.answer;
+            if (late != null
+                    && late.isOnItsWay
+                    && runningSince.getOrDefault(request.to, Long.MAX_VALUE) <= wait.sinceNanos()) {
+                List<Timeout> matching =
+                        parameters.stream().filter(each -> each.lasts(nanos)).toList();
+                matching.forEach(timeout -> expiries.add(new Expiry(timeout, request, late)));
+                if (matching.isEmpty()) {
+                    ifClosed.add(new Expiry(new Timeout(Optional.empty(), Duration.ofNanos(nanos)), request, late));
+                }
+            }
+        }
+    }
+
+    /** A sentence about the first such expiry of each timeout. */
+    Answer answer() {
+        Set<Timeout> named = new HashSet<>();
+        return Answer.of(expiries.stream()
+                .filter(expiry -> !expiry.travelling().isLost && named.add(expiry.timeout()))
+                .limit(NAMED_MAX)
+                .map(Expiry::sentence)
+                .toArray(String[]::new));
+    }
+}

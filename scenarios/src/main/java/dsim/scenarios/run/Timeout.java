@@ -1,0 +1,52 @@
+package dsim.scenarios.run;
+
+import dsim.algorithm.Param;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.schema.Parameter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A limit on how long the actors of a group wait.
+ *
+ * @param path the path of its parameter, whose name ends in {@code -within}; empty if dsim knows of no such parameter
+ */
+record Timeout(Optional<String> path, Duration length) {
+
+    static List<Timeout> of(Group group) {
+        return in(group.program().config(), "nodes." + group.name() + ".params.");
+    }
+
+    private static List<Timeout> in(Object config, String prefix) {
+        List<Timeout> timeouts = new ArrayList<>();
+        for (RecordComponent component : config.getClass().getRecordComponents()) {
+            String name = Parameter.nameOf(component);
+            if (component.getAnnotation(Param.class) == null) { // a nested record of parameters
+                timeouts.addAll(in(value(component, config), prefix));
+            } else if (name.endsWith("-within") && value(component, config) instanceof Duration length) {
+                timeouts.add(new Timeout(Optional.of(prefix + name), length));
+            }
+        }
+        return timeouts;
+    }
+
+    private static Object value(RecordComponent component, Object config) {
+        Method accessor = component.getAccessor();
+        accessor.setAccessible(true);
+        try {
+            return accessor.invoke(config);
+        } catch (IllegalAccessException | InvocationTargetException e) {
+            throw new IllegalStateException("cannot read the parameter " + component.getName(), e);
+        }
+    }
+
+    /** Whether a timer has run for this time, allowing for a clock that drifts by up to 1000 ppm. */
+    boolean lasts(long nanos) {
+        return Math.abs(nanos - length.toNanos()) <= length.toNanos() / 1000;
+    }
+}
