@@ -12,6 +12,7 @@ import dsim.actor.Address;
 import dsim.check.Trigger;
 import dsim.document.Answer;
 import dsim.document.Document;
+import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Value;
 import dsim.fault.FaultKind;
@@ -139,8 +140,8 @@ public record Untested(
     private Optional<String> sentence(String remedy, Collection<String> notApplied) {
         List<String> parts = new ArrayList<>(notApplied);
         if (!checks.isEmpty()) {
-            parts.add((checks.size() == 1 ? "the as-written check of " : "the as-written checks of ")
-                    + named(checks.asList()) + " (changed scenario)");
+            parts.add((checks.size() == 1 ? "1 check that applies" : checks.size() + " checks that apply")
+                    + " only to the unchanged scenario");
         }
         if (!deadlines.isEmpty()) {
             parts.add((deadlines.size() == 1 ? "the original deadline of " : "the original deadlines of ")
@@ -190,8 +191,12 @@ public record Untested(
                 ImmutableMap.of(
                         "setAside", checks.asList(), "movedDeadlines", deadlines.asList(), "faultsLeftOut", kinds()),
                 names -> !names.isEmpty());
+        Document listed = checks.isEmpty()
+                ? report
+                : report.with(new Paragraphs(
+                        "", "Skipped checks, which apply only to the unchanged scenario", checks.asList()));
         return line.map(text ->
-                        report.with(new Value.Fields(() -> fields).asSection()).with(Answer.of(text)))
+                        listed.with(new Value.Fields(() -> fields).asSection()).with(Answer.of(text)))
                 .orElse(report);
     }
 }
