@@ -46,8 +46,13 @@ public record ShortFault(ShortOption option, List<String> nodes, String at, Opti
 
     /** The fault as an entry of {@code faults}. */
     public String yaml() {
+        return yaml(option.key());
+    }
+
+    /** An entry of {@code faults} with the same nodes and times, but of another kind, such as {@code pause}. */
+    public String yaml(String kind) {
         String target = nodes.size() == 1 ? nodes.get(0) : "[" + String.join(", ", nodes) + "]";
-        return "{at: " + at + lasting.map(time -> ", for: " + time).orElse("") + ", " + option.key() + ": "
+        return "{at: " + at + lasting.map(time -> ", for: " + time).orElse("") + ", " + kind + ": "
                 + (option == ShortOption.CRASH ? target : "{blocks: [" + target + ", all]}") + "}";
     }
 

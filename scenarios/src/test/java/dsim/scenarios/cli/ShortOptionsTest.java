@@ -133,7 +133,11 @@ class ShortOptionsTest {
         "run bully-leader-crash --partition p1@30+2, 1",
         "run gcd-birthday-election --crash leader, 1",
         "run gcd-birthday-election --crash 5s, 1",
-        "run berkeley-lab --nodes 2, 4"
+        "run berkeley-lab --nodes 2, 4",
+        "run bully-leader-crash --pause p3@30s+1s, 1",
+        "run bully-leader-crash --crash p3@30s --restart p3@31s, 1",
+        "run uppercase-datagram-lost --transport tcp, 1",
+        "run chord-lab --transport udp --nodes 3, 1"
     })
     void eachSuggestedCommandPasses(String guess, int choices) {
         List<String> commands = suggestions(guess);

@@ -61,7 +61,11 @@ class SlipsTest {
     @ParameterizedTest
     @CsvSource({
         "run bully-leader-crash --set loss=5%, dsim run bully-leader-crash --set network.loss=5%",
-        "run bully-leader-crash --count 10, dsim run bully-leader-crash --set nodes.p.count=10",
+        "run bully-leader-crash --count 10, dsim run bully-leader-crash --nodes 10",
+        "run torrent-server-against-peers --clients 5, dsim run torrent-server-against-peers --nodes client=5",
+        "live run bully-leader-crash --delay 1s, dsim live run bully-leader-crash --latency 1s",
+        "run chord-lab --kill n6@40s, dsim run chord-lab --crash n6@40s",
+        "run chord-lab --join n6@40s, dsim run chord-lab --set nodes.n6.start=40s",
         "run bully-leader-crash --probe-every=2s, dsim run bully-leader-crash --set nodes.p.params.probe-every=2s",
         "measure gossip, dsim measure alpha",
         "run lab.py, dsim new python lab",

@@ -1,24 +1,15 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.compile.Overrides;
-import dsim.scenarios.model.Group;
-import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.yaml.FileBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Recognizes the wrong kind of thing on a command line, and finds a command that works. */
 public final class ArgumentHints {
@@ -115,50 +106,5 @@ public final class ArgumentHints {
         } catch (IOException e) {
             return ""; // the reader of scenarios reports it
         }
-    }
-
-    /**
-     * The command line with a value set at its whole path, such as {@code --set network.loss=5%} for {@code loss}.
-     *
-     * @param wrong the arguments that the new ones replace
-     */
-    static Optional<String> setting(Console console, String scenario, String name, String value, List<String> wrong) {
-        ScenarioSource source = new ScenarioSource(console);
-        List<String> arguments = new ArrayList<>(console.inputs().arguments());
-        int at = Collections.indexOfSubList(arguments, wrong);
-        try {
-            return source.read(scenario, Overrides.none()).scenario().stream()
-                    .flatMap(valid -> paths(valid, name))
-                    .map(path -> path + "=" + value)
-                    .filter(set -> at >= 0
-                            && source.read(
-                                            scenario,
-                                            new Overrides(
-                                                    ImmutableList.of(set), Optional.empty(), console.environment()))
-                                    .scenario()
-                                    .isPresent())
-                    .findFirst()
-                    .map(set -> {
-                        arguments.subList(at, at + wrong.size()).clear();
-                        arguments.addAll(at, List.of("--set", set));
-                        return console.call()
-                                .with(ImmutableList.copyOf(arguments))
-                                .toString();
-                    });
-        } catch (UsageException e) {
-            return Optional.empty(); // there is no such scenario
-        }
-    }
-
-    /** Where a name may belong; in larger groups first. */
-    private static Stream<String> paths(Scenario scenario, String name) {
-        List<Group> groups =
-                Lists.reverse(ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups()));
-        String key = name.matches("n|nodes|peers|size") ? "count" : name;
-        return Stream.concat(
-                Stream.of("network." + key, "stop." + key, "chaos." + key),
-                groups.stream()
-                        .flatMap(group -> Stream.of(
-                                "nodes." + group.name() + "." + key, "nodes." + group.name() + ".params." + key)));
     }
 }

@@ -117,7 +117,12 @@ public final class ChangedScenario {
 
     /** The refusal has an example with the nodes that were given, or with a node of the scenario if those do not exist. */
     private UsageException malformed(Given given, Tree.Mapping scenario) {
-        String withUnits = given.value().replaceAll("([@+][0-9.]+)(?=\\+|$)", "$1s");
+        if (given.value().indexOf('@') < given.value().lastIndexOf('@')) {
+            return new UsageException(
+                    given + ": give each time its own " + given.option().flag());
+        }
+        // Of a partition such as p1|p2@5, one side is enough, and the time lacks its unit.
+        String mended = given.value().replaceFirst("[|/:;][^@]*@", "@").replaceAll("([@+][0-9.]+)(?=\\+|$)", "$1s");
         String time = source.read(nameOrFile, overrides(Optional.empty()))
                 .scenario()
                 .map(FaultPlan::exampleTime)
@@ -130,7 +135,7 @@ public final class ChangedScenario {
                 given.option().path(Integer.toString(FaultPlan.faults(scenario).size()));
         return new UsageException(
                 given + ": expected nodes and a time, as NODES@TIME or NODES@TIME+DURATION",
-                Stream.concat(Stream.of(withUnits), examples)
+                Stream.concat(Stream.of(mended), examples)
                         .flatMap(text -> ShortFault.parse(given.option(), text).stream())
                         .filter(fault -> isValidWith(path + "=" + fault.yaml()))
                         .limit(1)

@@ -1,18 +1,28 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ShortFault;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.yaml.Tree;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Finds the command that was probably meant by a command line with words that fit nowhere. */
 final class CommandSuggester {
+
+    /** What some algorithms call the two transports. */
+    private static final ImmutableMap<String, String> TRANSPORTS = ImmutableMap.of("tcp", "stream", "udp", "datagram");
 
     private final Console console;
     private final CommandLine command;
@@ -42,7 +52,12 @@ final class CommandSuggester {
             case "dsim", "dsim live" -> isScenario() ? replacing(at, at, "run") : Optional.empty();
             case "dsim measure" -> valuesToFit().or(this::study);
             case "dsim measure alpha" -> valuesToFit().or(this::redirection);
-            default -> manySeeds().or(this::redirection).or(this::joinedAddress).or(this::setting);
+            default ->
+                manySeeds()
+                        .or(this::redirection)
+                        .or(this::joinedAddress)
+                        .or(this::fault)
+                        .or(this::setting);
         };
     }
 
@@ -113,17 +128,64 @@ final class CommandSuggester {
                 : Optional.empty();
     }
 
-    /** The suggestion for an option that is a value of the scenario, such as {@code --nodes 10}. */
+    private boolean hasShortOptions() {
+        return command.getCommandSpec().findOption(ShortOption.CRASH.flag()) != null;
+    }
+
+    /** The first positional argument of the command. */
+    private String scenario() {
+        return command.getCommandSpec().positionalParameters().stream()
+                .flatMap(parameter -> parameter.originalStringValues().stream())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The suggestion for other words for an event in the life of a node, such as {@code --kill p3@5s} or {@code --join p3@5s}. */
+    private Optional<String> fault() {
+        if (!hasShortOptions() || unmatched.size() < 2) {
+            return Optional.empty();
+        }
+        return ShortFault.parse(ShortOption.CRASH, unmatched.get(1)).flatMap(event -> switch (word) {
+            case "--kill", "--fail", "--stop" -> replacing(at, at + 1, ShortOption.CRASH.flag());
+            case "--isolate", "--split", "--cut" -> replacing(at, at + 1, ShortOption.PARTITION.flag());
+            case "--join", "--start", "--late" ->
+                replacing(
+                        at,
+                        at + 2,
+                        event.nodes().stream()
+                                .flatMap(node -> Stream.of("--set", "nodes." + node + ".start=" + event.at()))
+                                .toArray(String[]::new));
+            case "--pause", "--restart", "--power-loss" ->
+                nextFault().flatMap(path -> replacing(at, at + 2, "--set", path + "=" + event.yaml(word.substring(2))));
+            default -> Optional.empty();
+        });
+    }
+
+    /** The path that adds a fault to the scenario. */
+    private Optional<String> nextFault() {
+        try {
+            Tree.Mapping written = new ScenarioSource(console).merged(scenario(), Overrides.none());
+            return Optional.of(ShortOption.CRASH.path(
+                    Integer.toString(FaultPlan.faults(written).size())));
+        } catch (UsageException e) {
+            return Optional.empty(); // there is no such scenario
+        }
+    }
+
+    /** The suggestion for an option that is a value of the scenario, such as {@code --peers 10}. */
     private Optional<String> setting() {
-        if (!word.startsWith("--")
-                || arguments.size() < 2
-                || command.getCommandSpec().findOption("--set") == null) {
+        if (!word.startsWith("--") || command.getCommandSpec().findOption("--set") == null) {
+
             return Optional.empty();
         }
         List<String> wrong = unmatched.subList(0, word.contains("=") ? 1 : Math.min(2, unmatched.size()));
         String[] setting = String.join("=", wrong).substring(2).split("=", 2);
         return setting.length < 2
                 ? Optional.empty()
-                : ArgumentHints.setting(console, arguments.get(1), setting[0], setting[1], wrong);
+                : Stream.concat(Stream.of(setting[1]), Stream.ofNullable(TRANSPORTS.get(setting[1])))
+                        .flatMap(value ->
+                                SettingGuess.command(console, scenario(), setting[0], value, wrong, hasShortOptions())
+                                        .stream())
+                        .findFirst();
     }
 }

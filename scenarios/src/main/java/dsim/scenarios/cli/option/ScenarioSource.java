@@ -106,10 +106,9 @@ public final class ScenarioSource {
             throw overrides.set().stream()
                     .map(set -> set.split("=", 2))
                     .filter(set -> set.length == 2 && !set[0].contains("."))
-                    .flatMap(set ->
-                            ArgumentHints.setting(
-                                    console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1]))
-                                    .stream())
+                    .flatMap(set -> SettingGuess.command(
+                            console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1]), false)
+                            .stream())
                     .findFirst()
                     .map(command ->
                             new UsageException("--set needs the whole path of a value:", ImmutableList.of(command)))
