@@ -167,6 +167,11 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
         sockets.storages.add(node(name), (Storage<Object>) storage);
     }
 
+    /** Lets the clock of a node be ahead of the machine's clock. Internal: may change in any release. */
+    public void offsetClock(String name, Duration offset) {
+        node(name).clockOffset = offset;
+    }
+
     private LiveNode node(String name) {
         LiveNode node = nodes.get(name);
         if (node == null) {

@@ -81,6 +81,9 @@ final class LiveNode implements Context<Object, Object> {
     /** The wall clock time of the current step, if the actor has read it. */
     private @Nullable Instant clock;
 
+    /** How far the node's clock is ahead of the machine's. The recorded readings include it, so a replay needs no offset. */
+    Duration clockOffset = Duration.ZERO;
+
     LiveNode(
             String name,
             Address address,
@@ -402,7 +405,7 @@ final class LiveNode implements Context<Object, Object> {
         Instant read = clock;
         if (read == null) {
             log.effect(() -> "reads the clock");
-            read = io.clock(log.now());
+            read = io.clock(log.now()).plus(clockOffset);
             clock = read;
         }
         return read.plusNanos(adjustedNanos);

@@ -8,11 +8,11 @@ import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Shows how the lab's master has computed one round: the first of the rounds in which the most slaves took part. */
 final class BerkeleyWorking implements TraceSink {
@@ -20,27 +20,33 @@ final class BerkeleyWorking implements TraceSink {
     /** For each master, the differences that its slaves have reported since its last round. */
     private final Map<Address, Map<Address, Duration>> reported = new HashMap<>();
 
-    private final Map<Address, Duration> differences = new LinkedHashMap<>();
+    private final List<Map.Entry<Address, Duration>> differences = new ArrayList<>();
+    private final SlaveNames names = new SlaveNames();
     private Duration average = Duration.ZERO;
     private long atNanos;
     private boolean followsSmallerRound;
 
     @Override
     public void on(TraceEvent event) {
+        names.on(event);
         Map<Address, Duration> round = reported.get(event.node());
         if (event.subject() instanceof OffsetSeen seen) {
-            reported.computeIfAbsent(event.node(), master -> new TreeMap<>(TrueClocks.SCENARIO_ORDER))
-                    .put(seen.node(), seen.offset());
+            reported.computeIfAbsent(event.node(), master -> new HashMap<>()).put(seen.node(), seen.offset());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             reported.remove(event.node());
         } else if (round != null && event.kind() == TraceEvent.Kind.DISCONNECT) {
-            round.remove(event.peer());
+            Address peer = event.peer(); // in a live trace, the host of a connection is its whole address
+            round.keySet()
+                    .removeIf(slave -> slave.equals(peer) || slave.toString().equals(peer.host()));
         } else if (round != null && event.subject() instanceof Corrected corrected) {
             if (round.size() + 1 > differences.size()) {
                 followsSmallerRound = hasRound();
                 differences.clear();
-                differences.put(event.node(), Duration.ZERO);
-                differences.putAll(round);
+                differences.add(Map.entry(event.node(), Duration.ZERO));
+                round.entrySet().stream()
+                        .map(report -> Map.entry(names.of(report.getKey()), report.getValue()))
+                        .sorted(Comparator.comparing(Map.Entry::getKey, TrueClocks.SCENARIO_ORDER))
+                        .forEach(differences::add);
                 average = corrected.by();
                 atNanos = event.timeNanos();
             }
@@ -53,9 +59,9 @@ final class BerkeleyWorking implements TraceSink {
     }
 
     /** A row for each clock of the round, the master's first. */
-    Table.Columns<Map.Entry<Address, Duration>> columns(Function<Address, String> name) {
-        return Table.of("round", "", differences.entrySet())
-                .words("clock", "clock", row -> name.apply(row.getKey()))
+    Table.Columns<Map.Entry<Address, Duration>> columns() {
+        return Table.of("round", hasRound() ? "One round of the master" : "", differences)
+                .words("clock", "clock", row -> row.getKey().name())
                 .numbers("difference", "", row -> LiveClock.seconds(row.getValue()))
                 .numbers("correction", "", row -> LiveClock.seconds(average.minus(row.getValue())))
                 .numbers(

@@ -39,11 +39,14 @@ final class ClockAnswer implements ReportObserver {
     private final UncorrectedClocks uncorrected;
     private final CristianWorking estimates = new CristianWorking();
     private final BerkeleyWorking round = new BerkeleyWorking();
+    private final boolean hasHandshakes;
     private boolean hasMaster;
 
     /** Observes a run, whose events the clocks receive themselves. */
     ClockAnswer(TrueClocks clocks, SharedAggregates run) {
         this.clocks = clocks;
+        this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
+                .anyMatch(group -> group.config().waitsForConnection());
         this.clients = nodes(run, List.of(CristianClient.Config.class));
         this.uncorrected = new UncorrectedClocks(
                 nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class)));
@@ -66,9 +69,7 @@ final class ClockAnswer implements ReportObserver {
         if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             first.putIfAbsent(event.node(), reading);
-            if (reading.isTrueTimeKnown()) {
-                last.put(event.node(), reading);
-            }
+            last.put(event.node(), reading);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             last.remove(event.node());
         } else if (event.subject() instanceof Corrected corrected) {
@@ -80,29 +81,34 @@ final class ClockAnswer implements ReportObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        if (last.isEmpty()) {
+        // A live command runs a single clock, and has an answer of its own.
+        if (last.isEmpty() || (!isTrueTimeKnown() && first.size() < 2)) {
             return ImmutableList.of();
         }
         Table errors = table();
-        Table working = round.hasRound() ? withErrors(round.columns(Address::host)) : withErrors(estimates.columns());
+        Table working = round.hasRound() ? withErrors(round.columns()) : withErrors(estimates.columns());
         Answer answer = Answer.of(
                 uncorrected.inWords().map(clause -> clause + ".").orElse(""),
                 round.averageInWords(),
-                round.hasRound() ? "A slave actually moves by its correction minus the delays of its messages." : "",
                 skewInWords(),
-                remark());
+                isTrueTimeKnown() ? remark() : "");
         List<Section> sections = new ArrayList<>();
         if (!working.rows().isEmpty()) {
             sections.add(working);
             answer = answer.showing(firstRows(working));
         }
-        if (errors.rows().size() <= CLOCKS_MAX) {
+        if (isTrueTimeKnown() && errors.rows().size() <= CLOCKS_MAX) {
             sections.add(errors);
         }
-        boolean showsErrors =
-                !round.hasRound() && working.rows().size() + errors.rows().size() <= CLOCKS_MAX;
+        boolean showsErrors = isTrueTimeKnown()
+                && !round.hasRound()
+                && working.rows().size() + errors.rows().size() <= CLOCKS_MAX;
         sections.add(showsErrors ? answer.showing(errors) : answer);
         return ImmutableList.copyOf(sections);
+    }
+
+    private boolean isTrueTimeKnown() {
+        return first.values().stream().allMatch(Reading::isTrueTimeKnown);
     }
 
     /** The rows of a table of clocks that fit into a short answer. */
@@ -118,8 +124,10 @@ final class ClockAnswer implements ReportObserver {
                         table.rows().subList(0, CLOCKS_MAX));
     }
 
-    /** A master knows a slave by its connection, so only the host identifies a clock. */
     private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
+        if (!isTrueTimeKnown()) {
+            return working.build();
+        }
         Map<String, String> errors = new HashMap<>();
         last.forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
         return working.numbers(
@@ -151,6 +159,9 @@ final class ClockAnswer implements ReportObserver {
         if (last.size() > CLOCKS_MAX) {
             return "At the end, they are up to "
                     + ClockText.span(offsetsAtEnd().map(Math::abs).max().orElseThrow()) + " off the true time.";
+        }
+        if (hasHandshakes && hasBounds()) {
+            return "A claimed bound is RTT/2 plus the time that connecting took.";
         }
         return hasMaster && hasBounds()
                 ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."

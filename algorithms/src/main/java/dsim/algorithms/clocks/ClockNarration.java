@@ -1,5 +1,6 @@
 package dsim.algorithms.clocks;
 
+import dsim.actor.Address;
 import dsim.algorithm.Sentences;
 import dsim.algorithms.clocks.ClockObservation.BecameMaster;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
@@ -15,6 +16,7 @@ import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Describes a run in sentences. */
 final class ClockNarration {
@@ -34,9 +36,7 @@ final class ClockNarration {
                     (node, discarded) ->
                             node + " discards the clock of " + discarded.from().name() + ": " + discarded.reason())
             .on(NoEstimate.class, (node, none) -> node + " has no estimate: " + none.reason())
-            .on(
-                    OffsetSeen.class,
-                    (node, seen) -> node + " sees that " + seen.node().name() + " is " + ahead(seen.offset()))
+            .on(OffsetSeen.class, (node, seen) -> sees(node, seen.node(), seen.offset()))
             .on(
                     Suspicion.class,
                     (node, suspicion) ->
@@ -51,12 +51,23 @@ final class ClockNarration {
 
     private ClockNarration() {}
 
-    /** The lab's master moves its own clock by the average, so its correction shows that step of the working. */
-    static Optional<String> ofCourseMaster(TraceEvent event) {
-        return SENTENCES
-                .apply(event)
-                .map(sentence ->
-                        event.subject() instanceof Corrected ? sentence + ", the average difference" : sentence);
+    /** The narration of the lab's master, which names its slaves by their nodes. Its own correction is the average of a round. */
+    static Function<TraceEvent, Optional<String>> ofCourseMaster() {
+        SlaveNames names = new SlaveNames();
+        return event -> {
+            names.on(event);
+            if (event.subject() instanceof OffsetSeen seen) {
+                return Optional.of(sees(event.node().host(), names.of(seen.node()), seen.offset()));
+            }
+            return SENTENCES
+                    .apply(event)
+                    .map(sentence ->
+                            event.subject() instanceof Corrected ? sentence + ", the average difference" : sentence);
+        };
+    }
+
+    private static String sees(String node, Address other, Duration offset) {
+        return node + " sees that " + other.name() + " is " + ahead(offset);
     }
 
     private static String ahead(Duration offset) {

@@ -50,6 +50,15 @@ public sealed interface ClockObservation extends Observation {
                     Duration.between(own, answer.plusNanos(StrictMath.round(way - drift * min))),
                     Duration.ofNanos((long) StrictMath.ceil(way - min)));
         }
+
+        /**
+         * This estimate with a bound that covers TCP's handshake too. A server may read its clock as soon as it accepts a connection,
+         * while a busy client has not yet noticed that the connection is open.
+         */
+        Estimated allowingFor(Duration handshake, double maxDriftPpm) {
+            long nanos = (long) StrictMath.ceil(handshake.toNanos() * (1 + 2 * maxDriftPpm / 1e6));
+            return new Estimated(server, serverClock, roundTrip, own, offset, bound.plusNanos(nanos));
+        }
     }
 
     /** A node corrects its clock by this much; live it would, since the clock of the machine is never set. */

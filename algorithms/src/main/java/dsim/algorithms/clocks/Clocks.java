@@ -71,6 +71,7 @@ public final class Clocks implements AlgorithmProvider {
                 .client()
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, CristianClient.Config::maxDrift))
+                .revision(5, "over TCP, the round trip does not include the handshake")
                 .check(
                         "clocks-within-bound",
                         "each clock is as close to its server's as bound and drift allow."
@@ -117,11 +118,12 @@ public final class Clocks implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> courseMaster() {
         return Algorithm.named("berkeley-master", CourseMaster.Config.class, CourseMessage.class, CourseMaster::new)
                 .summary("the master of a course's Berkeley lab: sends its slaves the average time")
+                .revision(2, "a report that crosses its correction does not count again")
                 .example(COURSE_EXAMPLE)
                 .transport(config -> config.format())
                 .server()
                 .with(Clocks::measured)
-                .narrator(() -> ClockNarration::ofCourseMaster)
+                .narrator(ClockNarration::ofCourseMaster)
                 .serve(
                         "berkeley",
                         "Synchronizes the clocks of slaves",
@@ -135,6 +137,7 @@ public final class Clocks implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> courseSlave() {
         return Algorithm.named("berkeley-slave", CourseSlave.Config.class, CourseMessage.class, CourseSlave::new)
                 .summary("a slave of a course's Berkeley lab: reports its clock and applies the corrections")
+                .revision(2, "a slave connects first, and then reads its clock")
                 // A slave connects once, and takes over a time of day however late it arrives.
                 .tolerates((config, nodes) -> Tolerance.of(DUPLICATE, REORDER))
                 .example(COURSE_EXAMPLE)

@@ -7,6 +7,7 @@ import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
+import dsim.algorithms.clocks.ClockObservation.Discarded;
 import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
 import dsim.algorithms.clocks.ClockObservation.Suspicion;
 import dsim.algorithms.clocks.CourseMessage.AddSeconds;
@@ -16,7 +17,9 @@ import dsim.algorithms.clocks.CourseMessage.Connected;
 import dsim.algorithms.clocks.CourseMessage.OffsetReport;
 import dsim.algorithms.clocks.CourseMessage.SetTo;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -57,6 +60,19 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
 
     private static final Duration NOTICEABLE = Duration.ofSeconds(1);
 
+    /** No clock gains more than a tenth of the time that passes. */
+    private static final int DRIFT_SHARE = 10;
+
+    /** A time of day that the master has sent, and the master's uptime at that moment. */
+    private record SentTime(Instant time, Duration at) {
+
+        /** Whether a clock that was set to this time can have shown a reading by now. */
+        boolean explains(Instant reading, Duration uptime) {
+            Duration since = uptime.minus(at);
+            return !reading.isBefore(time) && !reading.isAfter(time.plus(since).plus(since.dividedBy(DRIFT_SHARE)));
+        }
+    }
+
     private final Config config;
     private final Context<CourseMessage, Timer> context;
     private final ClockDiscipline<Timer> clock;
@@ -68,6 +84,12 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
 
     /** How many corrections a slave has ignored. Once may be a report that was under way. */
     private final Map<Address, Integer> ignored = new HashMap<>();
+
+    /** The times that were sent to slaves, until a report shows that they have arrived. */
+    private final Map<Address, SentTime> unconfirmed = new HashMap<>();
+
+    /** The slaves of which a report was discarded since they last confirmed a time. */
+    private final Set<Address> excused = new HashSet<>();
 
     public CourseMaster(GroupContext<Config> group, Context<CourseMessage, Timer> context) {
         this.config = group.config();
@@ -87,10 +109,26 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         if (message instanceof Connected) {
             slaves.add(from);
         } else if (message instanceof ClockReport report) {
-            onOffset(from, Duration.between(context.now(), report.clock()));
+            onReport(from, report.clock());
         } else if (message instanceof OffsetReport report) {
             onOffset(from, Duration.ofSeconds(report.seconds()));
         }
+    }
+
+    /**
+     * A report that crosses its correction repeats a difference that the last round has counted, so the master discards it. If further
+     * reports lack the correction too, the slave has not applied it, and they count.
+     */
+    private void onReport(Address slave, Instant reading) {
+        SentTime sent = unconfirmed.get(slave);
+        if (sent == null || sent.explains(reading, context.uptime())) {
+            unconfirmed.remove(slave);
+            excused.remove(slave);
+        } else if (excused.add(slave)) {
+            context.emit(new Discarded(slave, "its report does not show the last correction yet"));
+            return;
+        }
+        onOffset(slave, Duration.between(context.now(), reading));
     }
 
     private void onOffset(Address slave, Duration offset) {
@@ -117,6 +155,8 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         offsets.remove(slave);
         corrections.remove(slave);
         ignored.remove(slave);
+        unconfirmed.remove(slave);
+        excused.remove(slave);
     }
 
     private void round() {
@@ -130,6 +170,10 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
                             ? new AddSeconds(mean.minus(offset).toSeconds())
                             : new SetTo(context.now().plus(mean))));
             if (config.average() == Average.CORRECT) {
+                if (config.format().dialect() == CourseFormat.Dialect.REPORT) {
+                    SentTime sent = new SentTime(context.now().plus(mean), context.uptime());
+                    offsets.keySet().forEach(slave -> unconfirmed.put(slave, sent));
+                }
                 clock.correct(mean);
                 offsets.clear();
             }

@@ -42,7 +42,10 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
             @Param(value = "clock correction method", byDefault = "step")
             Adjustment adjust,
 
-            CourseFormat format) {}
+            CourseFormat format,
+
+            @Param(value = "whether the clock is first read after TCP's handshake", byDefault = "true", hidden = true)
+            boolean connectFirst) {}
 
     private static final Duration NOTICEABLE = Duration.ofSeconds(1);
     private static final int REVERSALS_SUSPICIOUS = 2;
@@ -70,6 +73,8 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
         clock.sample();
         if (config.format().dialect() == CourseFormat.Dialect.ASK) {
             context.send(config.master(), new Connected());
+        } else if (config.connectFirst()) {
+            context.connect(config.master(), Timer.REPORT);
         } else {
             report();
         }

@@ -46,6 +46,7 @@ final class CristianTheory {
     private static String bound(CristianClient.Config config) {
         return "half their round trip minus the least delay of "
                 + Numbers.fixed(config.minDelay().toNanos() / 1e6, 3) + " ms"
+                + (config.waitsForConnection() ? ", plus the time for connecting" : "")
                 + (config.maxDrift() > 0 ? ", plus the drift during the round trip" : "");
     }
 }

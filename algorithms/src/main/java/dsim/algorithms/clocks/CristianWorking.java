@@ -37,7 +37,10 @@ final class CristianWorking implements TraceSink {
 
     /** A row for each corrected client. The caller adds what it knows about the error. */
     Table.Columns<Map.Entry<Address, Estimated>> columns() {
-        return Table.of("estimates", "", used.entrySet())
+        return Table.of(
+                        "estimates",
+                        used.isEmpty() ? "" : "The estimates with the shortest round trip",
+                        used.entrySet())
                 .words("clock", "clock", row -> row.getKey().host())
                 .words(
                         "serverTime",

@@ -72,7 +72,7 @@ final class LiveMaster implements AdvisingObserver {
                         Column.numbers("last", "last report", "s"),
                         slave -> LiveClock.seconds(slave.getValue().last()))
                 .build();
-        Table working = round.columns(Address::name).build();
+        Table working = round.columns().build();
         Table shown = ClockAnswer.firstRows(round.hasRound() ? working : table);
         return ImmutableList.of(
                 table,

@@ -2,8 +2,8 @@ scenario: cristian-lab
 format: 1
 question: A phone and a laptop ask a time server. How far off do they remain?
 expected: >
-  Each device asks eight times over TCP, and uses the answer with the shortest round trip (RTT). It sets its clock to the server's
-  time T plus RTT/2, so its error is at most RTT/2.
+  Each device connects eight times, and uses the answer with the shortest round trip (RTT). It sets its clock to the server's
+  time T plus RTT/2. Its error is half the difference between the delays of the two directions.
 
 stop: {done-between: 10s..10min}
 network: {latency: 5ms..40ms}

@@ -59,7 +59,8 @@ class CristianErrorTest {
                         Optional.of(Duration.ofSeconds(1)),
                         Adjustment.NONE,
                         format,
-                        CristianClient.Config.Bug.NONE),
+                        CristianClient.Config.Bug.NONE,
+                        true),
                 ImmutableMap.of("client", ImmutableList.of(CLIENT)),
                 ImmutableMap.of());
         LongSummaryStatistics errors = new LongSummaryStatistics();

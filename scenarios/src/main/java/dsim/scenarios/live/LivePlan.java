@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  * A live run as data, complete enough to create the same actors in another process.
  *
  * @param name of the scenario
- * @param definition the scenario with all defaults. Parameters that name a node may be {@code HOST:PORT}. The clocks
- *     have no effect in a live run
+ * @param definition the scenario with all defaults. Parameters that name a node may be {@code HOST:PORT}. Of the clocks,
+ *     only the offsets can have an effect
  * @param listen the listen addresses by node name; port 0 selects a free port. The default is {@code 127.0.0.1:0}
- * @param isAsPlanned whether the run sends the workload and injects the faults
+ * @param isAsPlanned whether the run sends the workload, injects the faults, and gives the clocks their offsets
  * @param hasNetwork whether the datagrams between the nodes pass through the scenario's network
  */
 public record LivePlan(
@@ -49,7 +49,14 @@ public record LivePlan(
                 reading.orThrow().name(), reading.definition().orElseThrow(), ImmutableMap.of(), false, false);
     }
 
-    /** Whether {@link #asPlanned} makes a difference for a scenario. */
+    /** Whether a scenario has clocks that only a run {@link #asPlanned} sets ahead or behind. */
+    public static boolean hasClockOffsets(Scenario scenario) {
+        return scenario.groups().stream()
+                .map(group -> group.clock().offset())
+                .anyMatch(offset -> !offset.low().isZero() || !offset.high().isZero());
+    }
+
+    /** Whether a scenario has events that only a run {@link #asPlanned} carries out. */
     public static boolean hasFaultsOrWorkload(Scenario scenario) {
         return !scenario.workload().isEmpty()
                 || !scenario.faults().entries().isEmpty()

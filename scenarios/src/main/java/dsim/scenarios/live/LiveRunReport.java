@@ -44,6 +44,7 @@ public final class LiveRunReport {
     private final boolean hasUsersChecks;
     private RunReport.World world = RunReport.World.LIVE;
     private boolean isTruncated;
+    private boolean predatesOffsets;
 
     /**
      * Prepares the report of a run that has ended.
@@ -64,6 +65,7 @@ public final class LiveRunReport {
         LiveRunReport report =
                 new LiveRunReport(replay.recording().plan(), replay.recording().changes(), replay.result(), ofCommand);
         report.world = RunReport.World.LIVE_REPLAY;
+        report.predatesOffsets = replay.recording().origin().predatesLiveOffsets();
         report.isTruncated = replay.brokenOff().isPresent();
         return report;
     }
@@ -92,7 +94,7 @@ public final class LiveRunReport {
             report = Untested.of(changes.setAside())
                     .addTo(
                             withEarlyEnd(withLosses(report)),
-                            NotApplied.in(plan, result.run().scenario()));
+                            NotApplied.in(plan, result.run().scenario(), plan.isAsPlanned() && !predatesOffsets));
         }
         return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
     }

@@ -3,8 +3,6 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.model.ClockPlan;
 import dsim.scenarios.model.Scenario;
-import java.time.Duration;
-import java.util.stream.Stream;
 
 /** Finds the parts of a scenario that a live run has not applied, for the line "Not tested" and the JSON field {@code notApplied}. */
 final class NotApplied {
@@ -12,15 +10,17 @@ final class NotApplied {
     private NotApplied() {}
 
     /** A phrase for each such part, by the part's key in scenarios. */
-    static ImmutableMap<String, String> in(LivePlan plan, Scenario scenario) {
+    static ImmutableMap<String, String> in(LivePlan plan, Scenario scenario, boolean areOffsetsApplied) {
         ImmutableMap.Builder<String, String> parts = ImmutableMap.builder();
         if (!plan.hasNetwork() && !scenario.groups().stream().allMatch(LivePlan::usesTcp)) {
             parts.put("network", "the scenario's network (add --with-network)");
         } else if (scenario.groups().stream().anyMatch(LivePlan::usesTcp)) {
             parts.put("network", "the scenario's network on TCP");
         }
-        if (scenario.groups().stream().anyMatch(group -> !isExact(group.clock()))) {
+        if (!areOffsetsApplied && LivePlan.hasClockOffsets(scenario)) {
             parts.put("clock", "the scenario's clocks");
+        } else if (!scenario.groups().stream().allMatch(group -> hasOnlyOffset(group.clock()))) {
+            parts.put("clock", "the drift, noise and year of the scenario's clocks");
         }
         if (!plan.isAsPlanned()) {
             if (!scenario.faults().entries().isEmpty()) {
@@ -34,12 +34,8 @@ final class NotApplied {
         return parts.buildOrThrow();
     }
 
-    private static boolean isExact(ClockPlan clock) {
-        return Stream.of(
-                                clock.offset().low(),
-                                clock.offset().high(),
-                                clock.noise().high())
-                        .allMatch(Duration::isZero)
+    private static boolean hasOnlyOffset(ClockPlan clock) {
+        return clock.noise().high().isZero()
                 && clock.driftPpb().low() == 0
                 && clock.driftPpb().high() == 0
                 && clock.year().isEmpty();

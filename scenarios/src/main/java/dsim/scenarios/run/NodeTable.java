@@ -19,6 +19,7 @@ import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.ConfigSchema;
 import dsim.sim.NodeClock;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;
@@ -160,6 +161,11 @@ public final class NodeTable {
             }
         }
         return network;
+    }
+
+    /** The offset that a node draws for its clock. Internal: may change in any release. */
+    public Duration clockOffset(Address node, ClockPlan plan) {
+        return rng("clock", node).between(plan.offset().low(), plan.offset().high());
     }
 
     /** The clock of a node, with its random offset and drift. */

@@ -35,6 +35,13 @@ public record Origin(
     /** The first revision of Chord in which a removal names its key. */
     private static final int CHORD_REMOVES_BY_KEY = 5;
 
+    /** The first revisions in which the clients of the clock labs connect before they read their clocks. */
+    private static final ImmutableMap<String, Integer> CONNECTS_FIRST =
+            ImmutableMap.of("cristian", 5, "berkeley-slave", 2);
+
+    /** The last revision of dsim in which no live run gave its clocks their offsets. */
+    private static final int WITHOUT_LIVE_OFFSETS = 17;
+
     /** The origin of a new file about a run. */
     public static Origin of(Build build, Scenario scenario) {
         return new Origin(FORMAT, build, Correction.revisions(scenario), ProgramVersion.of(scenario));
@@ -110,12 +117,22 @@ public record Origin(
         if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
             definition = DefinitionMigration.withSharedChordValues(definition);
         }
+        for (Map.Entry<String, Integer> since : CONNECTS_FIRST.entrySet()) {
+            if (revisions.getOrDefault(since.getKey(), 0) < since.getValue()) {
+                definition = DefinitionMigration.withParameter(definition, since.getKey(), "connect-first: false");
+            }
+        }
         return predatesTcpTimeout() ? DefinitionMigration.withEarlierTcpTimeout(definition) : definition;
     }
 
     /** Whether the file is of a release in which scenarios could not say when connections give up. */
     public boolean predatesTcpTimeout() {
         return new Build("0.5.0", "").isLaterThan(build);
+    }
+
+    /** Whether the file is of a release in which live runs ignored the offsets of a scenario's clocks. */
+    public boolean predatesLiveOffsets() {
+        return revisions.getOrDefault("dsim", 0) <= WITHOUT_LIVE_OFFSETS;
     }
 
     /** Whether a line of an event log of this origin, and a current line, describe the same event. */

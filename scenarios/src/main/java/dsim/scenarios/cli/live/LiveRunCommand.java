@@ -57,7 +57,7 @@ public final class LiveRunCommand implements Callable<Integer> {
     @Option(
             names = "--as-planned",
             description =
-                    "Sends the scenario's workload, and carries out its faults. --crash and --partition imply this option.")
+                    "Sends the scenario's workload, carries out its faults, and gives its clocks their offsets. --crash and --partition imply this option.")
     private boolean isAsPlanned;
 
     @Option(
@@ -86,7 +86,7 @@ public final class LiveRunCommand implements Callable<Integer> {
         }
         LiveSession session = new LiveSession(console, options, files);
         if (!isAsPlanned
-                && LivePlan.hasFaultsOrWorkload(scenario)
+                && (LivePlan.hasFaultsOrWorkload(scenario) || LivePlan.hasClockOffsets(scenario))
                 && UnsupportedFaults.in(reading).isEmpty()) {
             session.suggest(console.call().with(argumentsAsPlanned()));
         }
@@ -132,8 +132,11 @@ public final class LiveRunCommand implements Callable<Integer> {
     /** The parts of a scenario that have no effect in this run. */
     private String ignored(LivePlan plan, Scenario scenario) {
         return (plan.hasNetwork()
-                        ? "datagrams pass through the scenario's network and then through real sockets, with the real clock"
-                        : "the real network and clocks are used: 'network' and 'clock' of the scenario have no effect")
+                        ? "datagrams pass through the scenario's network and then through real sockets"
+                        : "the real network is used: 'network' of the scenario has no effect")
+                + (!isAsPlanned && LivePlan.hasClockOffsets(scenario)
+                        ? ". Its clocks get their offsets only with --as-planned"
+                        : "")
                 + (!isAsPlanned && LivePlan.hasFaultsOrWorkload(scenario)
                         ? ". Its faults and its workload are left out, unless you add --as-planned"
                         : "");

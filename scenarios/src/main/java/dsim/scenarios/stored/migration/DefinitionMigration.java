@@ -36,10 +36,14 @@ public final class DefinitionMigration {
             return WITHOUT_EDITION.matcher(definition).replaceAll("$0\n    edition: 1");
         }
         for (Map.Entry<String, String> implied : IMPLIED.entrySet()) {
-            definition = definition.replaceAll(
-                    "(?ms)^    run: " + implied.getKey() + "$.*?^    params:$", "$0\n      " + implied.getValue());
+            definition = withParameter(definition, implied.getKey(), implied.getValue());
         }
         return definition;
+    }
+
+    /** Adds a parameter, such as {@code reconnect: false}, to each group that runs an algorithm. */
+    public static String withParameter(String stored, String algorithm, String parameter) {
+        return stored.replaceAll("(?ms)^    run: " + algorithm + "$.*?^    params:$", "$0\n      " + parameter);
     }
 
     /** Adds when connections gave up before release 0.5.0, where that is not the default: in a run without programs. */

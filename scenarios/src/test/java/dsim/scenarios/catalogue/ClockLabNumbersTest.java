@@ -1,0 +1,172 @@
+package dsim.scenarios.catalogue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** The numbers of the labs on Cristian's algorithm and the Berkeley algorithm, each worked out from the protocol. */
+class ClockLabNumbersTest {
+
+    @TempDir
+    private Path directory;
+
+    /**
+     * The phone's messages take 100 ms up and 20 ms down. It is connected at 120 ms, the server reads its clock at 220 ms, and the answer arrives
+     * at 240 ms. The error is (100 − 20)/2 ms. The laptop has 400 ms each way, and so no error.
+     */
+    @Test
+    void cristianErrsByHalfOfTheAsymmetry() {
+        String[] working = {
+            "phone 00:00:00.220000 120 ms 00:00:00.280000 +40 ms",
+            "laptop 00:00:01.200000 800 ms 00:00:01.600000 0 s",
+            "phone +120 s -119.96 s +40 ms 180 ms",
+            "laptop -45 s +45 s 0 s 1.2 s",
+            "up to 40 ms."
+        };
+        WorkedExample.of(
+                        directory,
+                        "cristian-lab",
+                        "network={latency: 400ms, links: [{from: phone, to: server, latency: 100ms}, {from: server, to: phone, latency: 20ms}]}")
+                .hasVerdict("pass")
+                .sends(Map.of("TimeRequest", 16, "TimeReply", 16))
+                .has("/metrics/messages.dropped", 0)
+                .has("/estimates/0/roundTrip", 0.12)
+                .has("/metrics/clock.error", 20)
+                .has("/metrics/clock.offset", 40)
+                .has("/metrics/clock.skew", 40)
+                .has("/metrics/clock.bound", 1200)
+                .prints(working)
+                .printsWith("--details", working);
+    }
+
+    /** The round trips take 70, 20 and 50 ms. The second request arrives at 80 ms, and no message is faster than 4 ms. */
+    @Test
+    void cristianUsesTheShortestRoundTrip() throws IOException {
+        WorkedExample.ofText(directory, """
+        stop: {at: 2s}
+        network: {latency: 10ms}
+        nodes:
+          server: {run: time-server, params: {offset: 1s}}
+          c: {run: cristian, clock: {offset: 3s}, params: {tries: 3, min-delay: 4ms}}
+        faults:
+          - {delay: {message: "server->c TimeReply#1", by: 50ms}}
+          - {delay: {message: "server->c TimeReply#3", by: 30ms}}
+        """)
+                .has("/metrics/clock.error", 0)
+                .prints("c 00:00:01.080000 20 ms 00:00:01.090000 +1 s", "c +3 s -2 s +1 s 6 ms");
+    }
+
+    /** The server answers at once, but the client notices its connection only after a pause, as on a busy machine. */
+    @Test
+    @Tag("proof")
+    void theBoundHoldsIfTheServerSpeaksFirst() throws IOException {
+        Files.writeString(directory.resolve("server.py"), """
+        import datetime, socket
+        door = socket.create_server(("", 8011))
+        while True:
+            with door.accept()[0] as client:
+                client.send(datetime.datetime.now().isoformat(" ", "microseconds").encode())
+        """);
+        JsonNode metrics = WorkedExample.ofText(directory, """
+        stop: {at: 5s}
+        network: {latency: 10ms}
+        nodes:
+          server: {python: server.py}
+          c: {run: cristian, start: {at: 1s}, params: {dialect: text}}
+        faults: [{at: 1005ms, for: 1s, pause: c}]
+        """)
+                .has("/metrics/clock.offset", 2005 - 1030, 5)
+                .json()
+                .get("metrics");
+        assertTrue(metrics.at("/clock.bound/c").asDouble()
+                >= -metrics.at("/clock.offset/c").asDouble());
+    }
+
+    /**
+     * A report takes 10 ms, so the average is (24.99 − 40.01 + 59.99 + 4.99 + 0)/5 = 9.992 s. The slaves end 10 ms behind the master,
+     * which sees them 20 ms behind. So each of the three further rounds moves all clocks back by 4 × 20/5 = 16 ms.
+     */
+    @Test
+    void berkeleyMovesEachClockToTheAverage() {
+        String[] working = {
+            "master 0 s +9.992 s +9.944 s kmc +24.99 s -14.998 s +9.934 s mit -40.01 s +50.002 s +9.934 s",
+            "tapmi +59.99 s -49.998 s +9.934 s sols +4.99 s +5.002 s +9.934 s",
+            "at 2.5 s, the average of the 5 differences is +9.992 s",
+            "up to 16 ms, and at the end by 10 ms"
+        };
+        WorkedExample.of(directory, "berkeley-lab")
+                .hasVerdict("pass")
+                .sends(Map.of("ClockReport", 16, "SetTo", 16))
+                .has("/metrics/messages.dropped", 0)
+                .has("/round/2/difference", -40.01)
+                .has("/round/2/correction", 50.002)
+                .has("/metrics/clock.offset", 9944)
+                .has("/metrics/clock.skew", 16)
+                .prints(working)
+                .printsWith("--details", working)
+                .printsWith(
+                        "--narrate",
+                        "mit is 40.010000 s behind",
+                        "+9.992000 s, the average",
+                        "kmc corrects its clock by −15.018000 s");
+    }
+
+    /** The master reads the offset 50 ms too low, and meets the slave halfway at 7.5 s. The next report crosses that correction. */
+    @ParameterizedTest
+    @CsvSource({"-40000, 2380", "40000, 2380", "-40000, 2440", "700, 2440", "-700, 2380"})
+    void aReportThatCrossesItsCorrectionCountsOnce(int offsetMillis, int startMillis) throws IOException {
+        twoClocks("nodes.slave.clock.offset=" + offsetMillis + "ms", "nodes.slave.start.at=" + startMillis + "ms")
+                .hasVerdict("pass")
+                .has("/metrics/clock.offset/master", (offsetMillis - 50) / 2.0);
+    }
+
+    /** The slave seems 8 s ahead. The master moves by 4 s, discards one report, and moves by 2 s. */
+    @Test
+    void aSlaveThatIgnoresItsCorrectionStillCounts() throws IOException {
+        twoClocks("nodes.slave.clock.offset=8050ms", "nodes.slave.params.adjust=none")
+                .hasVerdict("fail")
+                .has("/metrics/clock.offset/master", 6000)
+                .prints("slave is 2.05 s ahead");
+    }
+
+    private WorkedExample twoClocks(String... settings) throws IOException {
+        return WorkedExample.ofText(directory, """
+        stop: {at: 14s}
+        network: {latency: 50ms}
+        nodes: {master: {run: berkeley-master}, slave: {run: berkeley-slave}}
+        expect: [{finally: clocks-agree}]
+        """, settings);
+    }
+
+    @Test
+    @Tag("proof")
+    void programsHaveTheNamesOfTheirNodes() throws IOException {
+        Files.writeString(directory.resolve("slave.py"), """
+        import datetime, socket
+        with socket.create_connection(("localhost", 8080)) as master:
+            master.send(datetime.datetime.now().isoformat(" ", "microseconds").encode())
+            while master.recv(99):
+                pass
+        """);
+        WorkedExample run = twoClocks(
+                        "nodes.walnut={python: slave.py, clock: {offset: 12s}}",
+                        "nodes.hazel={python: slave.py, clock: {offset: 31s}}")
+                .has("/round/2/difference", 11.95, 0.002)
+                .has("/round/3/difference", 30.95, 0.002)
+                .printsWith("--narrate", "master sees that hazel is 30.9");
+        assertEquals(
+                List.of("master", "slave", "walnut", "hazel"),
+                run.json().get("round").findValuesAsString("clock"));
+    }
+}
