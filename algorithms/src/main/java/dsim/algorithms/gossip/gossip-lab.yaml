@@ -2,7 +2,7 @@ scenario: gossip-lab
 format: 1
 question: A peer crashes. Do all others get every message, and who reports the crash?
 expected: >
-  Each message reaches all peers, because TCP repeats what the network loses. A peer's message list stops every further copy. The
+  Each message reaches all peers that have joined, because TCP repeats what is lost. A peer's message list stops every further copy. The
   neighbours of the crashed peer miss three replies, and report it to their seeds.
 
 seed: 7
@@ -19,7 +19,7 @@ nodes:
     params: {dialect: degrees, answer-within: 10s, gossip-after: 15s}
 
 faults:
-  - {at: 85s, crash: peer3}   # well after its last message, which could otherwise be lost with it
+  - {at: 85s, crash: peer3, else: peer1, may-be-idle: true}   # well after its last message, which could otherwise be lost with it
 
 expect:
   - {always: no-duplicate-delivery}

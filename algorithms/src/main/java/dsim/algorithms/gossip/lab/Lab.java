@@ -20,6 +20,8 @@ public final class Lab {
 
     private static final String LIST_CORRECTION = "a sentence that contains an address is no list of peers";
 
+    private static final String PORT_CORRECTION = "simulated peers with a port or a host are known by one address";
+
     private Lab() {}
 
     public static Algorithm<?, ?, ?> seed() {
@@ -28,6 +30,7 @@ public final class Lab {
                 // A seed keeps its list in memory only.
                 .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .revision(2, JSON_CORRECTION)
+                .revision(3, PORT_CORRECTION)
                 .transport(config -> self -> new LabCodec(config.dialect(), self, config.lowersDegrees()))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .server()
@@ -62,6 +65,14 @@ public final class Lab {
                 .revision(2, JSON_CORRECTION)
                 .revision(3, "a neighbour that answers before the next request is alive")
                 .revision(4, LIST_CORRECTION)
+                .revision(5, PORT_CORRECTION)
+                .revision(
+                        6,
+                        "a peer that has restarted can crash again",
+                        "dead-reported",
+                        "no-unreported-deaths",
+                        "gossip.detection",
+                        "gossip.false-deaths")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))

@@ -34,7 +34,9 @@ public sealed interface LabMessage {
     default Address reachablePeer(Address from) {
         String host = peer().host();
         boolean isStated = !host.equals(UNKNOWN_HOST) && !host.startsWith("127.") && !host.equals("localhost");
-        return isStated ? peer() : Address.of(from.host(), peer().port());
+        // A simulated node is known by its name, but its port belongs to the address that it states.
+        boolean isSimulated = !host.equals(UNKNOWN_HOST) && from.name().equals(from.host());
+        return isStated || isSimulated ? peer() : Address.of(from.host(), peer().port());
     }
 
     /** The node that sends it. */

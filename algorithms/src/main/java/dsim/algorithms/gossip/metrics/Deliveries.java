@@ -148,7 +148,7 @@ final class Deliveries implements TraceSink {
         Member member = members.get(number).get();
         for (int each = member.firstMessage; each < messages.size(); each++) {
             Message message = messages.get(each);
-            if (message.id.origin().address().equals(node)) {
+            if (message.origination.node().equals(node)) {
                 continue;
             }
             message.audience--;

@@ -41,6 +41,7 @@ final class Failures implements TraceSink {
     private Optional<FalseDeath> firstFalseDeath = Optional.empty();
     private long changes;
     private long removals;
+    private int crashes;
     private final Set<Address> linked = new HashSet<>();
 
     @Override
@@ -51,7 +52,9 @@ final class Failures implements TraceSink {
                     onAlive(registered.peer());
                 } else if (event.subject() instanceof Joined joined) {
                     joinedHere.add(joined.self());
-                    onAlive(joined.self());
+                    alive.put(
+                            joined.self().address(),
+                            joined.self()); // a peer of the lab has the same id after a restart
                 } else if (event.subject() instanceof DeclaredDead taken) {
                     onDetection(event, taken.neighbour());
                 } else if (event.subject() instanceof Removed removed) {
@@ -80,6 +83,8 @@ final class Failures implements TraceSink {
         PeerId peer = alive.remove(node);
         if (peer != null) {
             crashedAtNanos.put(peer, nowNanos);
+            detected.remove(peer);
+            crashes++;
             unreported.put(node, peer);
             changes++;
         }
@@ -123,7 +128,7 @@ final class Failures implements TraceSink {
 
     /** The number of crashes, counting each incarnation. */
     int crashes() {
-        return crashedAtNanos.size();
+        return crashes;
     }
 
     /** The peers that are down and that no seed has removed from its list, in the order of their crashes. */

@@ -59,8 +59,9 @@ public final class GossipAnswer {
                 .value()
                 .ifPresent(share -> answer.add(
                         share == 1
-                                ? "Every message reaches all peers that join and stay up."
-                                : "On average, a message reaches " + Numbers.percent(share) + " of the peers."));
+                                ? "Every message reaches all peers that had joined before it and stay up."
+                                : "On average, a message reaches " + Numbers.percent(share)
+                                        + " of the peers that had joined before it."));
         answer.removeIf(String::isEmpty);
         return String.join(" ", answer);
     }

@@ -1,6 +1,7 @@
 package dsim.algorithms.gossip.protocol;
 
 import dsim.actor.Address;
+import java.util.function.UnaryOperator;
 
 /**
  * An incarnation of a peer: a peer that restarts after a crash has the same address and a greater incarnation number.
@@ -13,6 +14,10 @@ import dsim.actor.Address;
  * @param incarnation increases with each start
  */
 public record PeerId(Address address, long incarnation) {
+
+    PeerId withAddress(UnaryOperator<Address> replacement) {
+        return new PeerId(replacement.apply(address), incarnation);
+    }
 
     @Override
     public String toString() {
