@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.random.Seed;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param groups the addresses of all nodes that run the same algorithm, by the name of their group, in order
  * @param identities the identities that the scenario lists or draws, by address; empty if nodes are numbered by position
  * @param seed the seed of the run, for draws that all nodes must agree on
+ * @param starts when the nodes first start, in the order of {@link #allNodes}; empty if that is not planned
  * @param <C> the configuration record
  */
 public record GroupContext<C>(
@@ -21,7 +23,18 @@ public record GroupContext<C>(
         C config,
         ImmutableMap<String, ImmutableList<Address>> groups,
         ImmutableMap<Address, Object> identities,
-        Seed seed) {
+        Seed seed,
+        Iterable<Duration> starts) {
+
+    /** A group without planned start times. */
+    public GroupContext(
+            String group,
+            C config,
+            ImmutableMap<String, ImmutableList<Address>> groups,
+            ImmutableMap<Address, Object> identities,
+            Seed seed) {
+        this(group, config, groups, identities, seed, ImmutableList.of());
+    }
 
     /** A group in a run with seed 1. */
     public GroupContext(

@@ -79,6 +79,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .assumes("the network is not partitioned: each side elects a leader")
                 .assumes(
                         "without probes, announcements arrive in the order in which they were made: a node follows the last one")
+                .revision(2, "a node that starts late is not the initial leader")
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))

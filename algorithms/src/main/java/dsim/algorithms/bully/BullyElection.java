@@ -23,6 +23,7 @@ import dsim.algorithms.election.Member;
 import dsim.algorithms.election.PendingTimer;
 import dsim.algorithms.election.ProcessId;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -114,8 +115,13 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         context.persist(self);
         context.emit(new Joined(self, electorate.order()));
         if (isFirstLife && config.initialLeader() == InitialLeader.HIGHEST) {
-            leader.accept(electorate.highest().id());
-            probes.schedule();
+            Optional<ProcessId> assumed = electorate.initialLeaderOf(self);
+            if (assumed.isPresent()) {
+                leader.accept(assumed.get());
+                probes.schedule();
+            } else {
+                elect();
+            }
         } else if (config.options().electOnStart()) {
             elect();
         }

@@ -31,7 +31,7 @@ public final class GcdTheory {
                 .map(Deployment.NodeGroup::config)
                 .noneMatch(config -> config.unheard() > 0
                         || config.feign()
-                        || config.format().otherAsking().isPresent());
+                        || config.format().otherAnnouncing().isPresent());
         return () -> n > 1 && isPlain && history.elections().size() == n
                 ? statements(history.elections())
                 : ImmutableList.of();

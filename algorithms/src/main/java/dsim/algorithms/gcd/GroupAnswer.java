@@ -11,6 +11,7 @@ import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
+import dsim.algorithms.gcd.GroupMessage.Coordinator;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Hint;
@@ -44,9 +45,15 @@ final class GroupAnswer implements ReportObserver {
 
     private IdOrder order = IdOrder.LARGEST;
 
+    /** The announcement that was sent last, unless its sender has reported anything since. */
+    private Optional<Coordinator> announced = Optional.empty();
+
+    private long secondFormats;
+
     @Override
     public void on(TraceEvent event) {
         listed.on(event);
+        countSecondFormats(event);
         Object subject = event.subject();
         if (subject instanceof GcdUnreachable none && !leaders.containsKey(event.node())) {
             unlisted.put(event.node(), none.why());
@@ -68,11 +75,30 @@ final class GroupAnswer implements ReportObserver {
         }
     }
 
+    private void countSecondFormats(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof Coordinator next) {
+            if (announced.filter(last -> last.to().equals(next.to())).isPresent()) {
+                secondFormats++;
+            }
+            announced = Optional.of(next);
+        } else if (event.kind() == TraceEvent.Kind.OBSERVATION) {
+            announced = Optional.empty();
+        }
+    }
+
+    private Answer secondFormats() {
+        return Answer.of(
+                secondFormats == 0
+                        ? ""
+                        : "Winners send " + Numbers.counted(secondFormats, "COORDINATOR message")
+                                + " again in a second format, which some programs of this dialect need.");
+    }
+
     @Override
     public ImmutableList<Section> sections() {
         // If a scenario gives no identities, the members are only numbered, and there is nothing to explain.
         return own.keySet().stream().allMatch(Gcd::isByPosition)
-                ? ImmutableList.of(table(), outsiders())
+                ? ImmutableList.of(table(), outsiders(), secondFormats())
                 : ImmutableList.of(table(), outsiders(), answer());
     }
 
@@ -88,7 +114,8 @@ final class GroupAnswer implements ReportObserver {
     Answer answer() {
         List<ProcessId> ranked = ranked();
         Table shown = strongest(ranked, SHOWN_MAX);
-        return Answer.of(leader().map(this::reason).orElse(""))
+        return Answer.in(List.of(
+                        secondFormats(), Answer.of(leader().map(this::reason).orElse(""))))
                 .showing(
                         shown,
                         new Hint.ShorterForms(shown, ImmutableList.of(strongest(ranked, 4), strongest(ranked, 2))));

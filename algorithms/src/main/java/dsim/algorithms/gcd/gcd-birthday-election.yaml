@@ -17,7 +17,8 @@ nodes:
     count: 5
     identity: {days: 1..365, su-id: 1000000..9999999}
     start: {every: 200ms}
-    params: {order: smallest, dialect: f24, inform-latecomers: true}
+    # Programs of f24 announce a leader in two formats. These students agree on one, so a winner need not send both.
+    params: {order: smallest, dialect: f24, announcing: triple, inform-latecomers: true}
 
 expect:
   - {always: lower-never-leads}

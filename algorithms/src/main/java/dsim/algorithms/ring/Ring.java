@@ -67,6 +67,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .assumes("without probes, no live node is skipped: a skipped leader goes on leading")
                 .assumes("the network is not partitioned: each side elects a leader")
                 .revision(2, "a lap that has missed the return of a higher node starts a new election")
+                .revision(3, "a node that starts late is not the initial leader")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))

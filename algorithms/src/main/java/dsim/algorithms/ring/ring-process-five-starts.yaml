@@ -16,14 +16,16 @@ nodes:
   p:
     run: ring
     count: 8
-    params: {initial-leader: none, elect-on-start: false}
+    # The timeouts leave room for a slower network and a larger ring.
+    params: {initial-leader: none, elect-on-start: false, answer-within: 1s, coordinator-within: 1min}
 
 workload:
   - {at: 1s, do: elect, node: p5, else: p1}
 
 expect:
   - {always: at-most-one-leader}
-  - {eventually: leader-agreed, within: 5s}
+  - {eventually: leader-agreed, within: 5s, as-written: true}
+  - {finally: leader-agreed}
   - {at: end, metric: election.messages, min: 16, max: 16, as-written: true}
 
 measure: [election.messages, election.duration, election.count]

@@ -33,8 +33,7 @@ record PlannedNode(String name, ActorFactory<?, ?> actor, Transport<?> transport
         for (Group group : scenario.groups()) {
             ImmutableMap<String, ImmutableList<Address>> groups = nodes.groupsLike(group).entrySet().stream()
                     .collect(ImmutableMap.toImmutableMap(Map.Entry::getKey, each -> real(each.getValue(), known)));
-            ActorFactory<?, ?> actor =
-                    group.program().actor(scenario.seed(), group.name(), groups, identities.buildOrThrow());
+            ActorFactory<?, ?> actor = group.program().actor(scenario, group.name(), groups, identities.buildOrThrow());
             Transport<?> transport = group.program().transport();
             ImmutableList<Address> addresses = group.addresses();
             int[] places = group.places();

@@ -1,7 +1,10 @@
 package dsim.scenarios.model;
 
+import com.google.common.collect.FluentIterable;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Storage;
@@ -10,6 +13,7 @@ import dsim.algorithm.GroupContext;
 import dsim.codec.Deadlines;
 import dsim.codec.Transport;
 import dsim.random.Seed;
+import java.time.Duration;
 import java.util.Optional;
 
 /** An algorithm with the configuration of a group. */
@@ -36,6 +40,17 @@ public record ConfiguredAlgorithm<C extends Record, M, T>(Algorithm<C, M, T> alg
             ImmutableMap<String, ImmutableList<Address>> groups,
             ImmutableMap<Address, Object> identities) {
         return algorithm.actor(new GroupContext<>(group, config, groups, identities, seed));
+    }
+
+    /** Returns the factory of a group's actors for a run of a scenario. Internal: may change in any release. */
+    public ActorFactory<M, T> actor(
+            Scenario scenario,
+            String group,
+            ImmutableMap<String, ImmutableList<Address>> groups,
+            ImmutableMap<Address, Object> identities) {
+        Iterable<Duration> starts = FluentIterable.from(scenario.groupsThatRun(algorithm))
+                .transformAndConcat(each -> Lists.transform(Ints.asList(each.places()), each.start()::of));
+        return algorithm.actor(new GroupContext<>(group, config, groups, identities, scenario.seed(), starts));
     }
 
     /** The transport of the messages. */

@@ -6,7 +6,6 @@ import com.google.common.collect.Maps;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.node.Behaviour;
-import dsim.random.Seed;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Reach;
@@ -79,18 +78,18 @@ final class HostPlans {
 
     /** The factory of a group's actors, which know themselves and each other by the addresses of the plans. */
     static <M, T> ActorFactory<M, T> actor(
-            Seed seed,
+            Scenario scenario,
             ConfiguredAlgorithm<?, M, T> program,
             Group group,
             NodeTable table,
             ImmutableMap<Address, HostPlan> plans) {
         if (plans.isEmpty()) {
-            return program.actor(seed, group.name(), table.groupsLike(group), table.identities());
+            return program.actor(scenario, group.name(), table.groupsLike(group), table.identities());
         }
         UnaryOperator<Address> known =
                 node -> Objects.requireNonNull(plans.get(node)).self();
         return program.actor(
-                seed,
+                scenario,
                 group.name(),
                 ImmutableMap.copyOf(Maps.transformValues(
                         table.groupsLike(group),
