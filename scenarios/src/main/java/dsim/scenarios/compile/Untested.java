@@ -37,12 +37,14 @@ import java.util.stream.IntStream;
  * @param deadlines the checks whose deadlines were judged only after random faults had moved them
  * @param unplanned the events, such as {@code crash}, that start one of these deadlines, but that only random faults cause
  * @param faults the kinds of faults that a storm has left out, by the algorithms that do not tolerate them
+ * @param programs the users' programs that a check cannot judge, by the name of the check
  */
 public record Untested(
         ImmutableSet<String> checks,
         ImmutableSet<String> deadlines,
         ImmutableSet<String> unplanned,
-        ImmutableSetMultimap<String, FaultKind> faults) {
+        ImmutableSetMultimap<String, FaultKind> faults,
+        ImmutableSetMultimap<String, String> programs) {
 
     public static final Untested NOTHING = of(SetAside.NONE);
 
@@ -50,7 +52,12 @@ public record Untested(
 
     /** For a command that draws no random faults. */
     public static Untested of(SetAside setAside) {
-        return new Untested(setAside.checks(), ImmutableSet.of(), ImmutableSet.of(), ImmutableSetMultimap.of());
+        return new Untested(
+                setAside.checks(),
+                ImmutableSet.of(),
+                ImmutableSet.of(),
+                ImmutableSetMultimap.of(),
+                ImmutableSetMultimap.of());
     }
 
     /** For a single run. */
@@ -83,7 +90,8 @@ public record Untested(
                 scenario.chaos()
                         .filter(Chaos::keepsToAssumptions)
                         .map(storm -> leftOut(storm, scenario))
-                        .orElse(ImmutableSetMultimap.of()));
+                        .orElse(ImmutableSetMultimap.of()),
+                UnjudgedPrograms.in(scenario));
     }
 
     private static long endOfRandomFaults(Scenario scenario) {
@@ -124,6 +132,10 @@ public record Untested(
                 ImmutableSetMultimap.<String, FaultKind>builder()
                         .putAll(faults)
                         .putAll(other.faults)
+                        .build(),
+                ImmutableSetMultimap.<String, String>builder()
+                        .putAll(programs)
+                        .putAll(other.programs)
                         .build());
     }
 
@@ -139,6 +151,10 @@ public record Untested(
 
     private Optional<String> sentence(String remedy, Collection<String> notApplied) {
         List<String> parts = new ArrayList<>(notApplied);
+        if (!programs.isEmpty()) {
+            parts.add(named(unjudged()) + ", because " + named(programs.keySet().asList())
+                    + " cannot look inside a program");
+        }
         if (!checks.isEmpty()) {
             parts.add((checks.size() == 1 ? "1 check that applies" : checks.size() + " checks that apply")
                     + " only to the unchanged scenario");
@@ -157,6 +173,10 @@ public record Untested(
                     + " (to go beyond them, " + remedy + ")");
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of("Not tested: " + String.join("; ", parts) + ".");
+    }
+
+    private List<String> unjudged() {
+        return programs.values().stream().distinct().toList();
     }
 
     private List<String> kinds() {
@@ -189,7 +209,14 @@ public record Untested(
     private Document addTo(Document report, Optional<String> line) {
         Map<String, List<String>> fields = Maps.filterValues(
                 ImmutableMap.of(
-                        "setAside", checks.asList(), "movedDeadlines", deadlines.asList(), "faultsLeftOut", kinds()),
+                        "setAside",
+                        checks.asList(),
+                        "movedDeadlines",
+                        deadlines.asList(),
+                        "faultsLeftOut",
+                        kinds(),
+                        "notJudged",
+                        unjudged()),
                 names -> !names.isEmpty());
         Document listed = checks.isEmpty()
                 ? report

@@ -1,8 +1,10 @@
 package dsim.scenarios.catalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The numbers of the labs on Cristian's algorithm and the Berkeley algorithm, each worked out from the protocol. */
 class ClockLabNumbersTest {
@@ -140,6 +143,28 @@ class ClockLabNumbersTest {
                 .prints("slave is 2.05 s ahead");
     }
 
+    /** A report cannot take longer than the whole run, which is far shorter than the offset. */
+    @Test
+    @Tag("proof")
+    void aLiveRunHasTheOffsetsAndShowsItsRound() throws IOException {
+        Files.writeString(directory.resolve("live.yaml"), """
+        stop: {at: 10min}
+        nodes:
+          master: {run: berkeley-master, params: {every: 200ms}}
+          slave: {run: berkeley-slave, clock: {offset: -100h}}
+        """);
+        Shell shell = Shell.in(directory);
+        shell.runUntil("slave corrects", "live", "run", "live.yaml", "--as-planned", "--record", "live.rec")
+                .assertSays(0, "difference to master");
+
+        Shell.Said replay = shell.run("replay", "live.rec", "--json");
+        replay.assertSays(0);
+        JsonNode slave = new ObjectMapper().readTree(replay.out()).at("/round/1");
+        assertEquals("slave", slave.get("clock").asString());
+        assertEquals(-360_000, slave.get("difference").asDouble(), 600);
+        assertEquals(180_000, slave.get("correction").asDouble(), 600);
+    }
+
     private WorkedExample twoClocks(String... settings) throws IOException {
         return WorkedExample.ofText(directory, """
         stop: {at: 14s}
@@ -168,5 +193,9 @@ class ClockLabNumbersTest {
         assertEquals(
                 List.of("master", "slave", "walnut", "hazel"),
                 run.json().get("round").findValuesAsString("clock"));
+        assertEquals("[\"walnut\",\"hazel\"]", run.json().get("notJudged").toString());
+        run.prints("Not tested: walnut, hazel");
+        assertFalse(
+                twoClocks("nodes.walnut={python: slave.py}", "expect=[]").json().has("notJudged"));
     }
 }

@@ -126,7 +126,11 @@ class GossipLabNumbersTest {
         """, "nodes." + address)
                 .hasVerdict("pass")
                 .has("/metrics/gossip.false-deaths/true", 3)
-                .prints("72 duplicates among the 96 copies", "3 links between 3 peers", "seed1 removes peer3");
+                .prints(
+                        "72 duplicates among the 96 copies",
+                        "3 links between 3 peers",
+                        "seed1 removes peer3",
+                        "Not tested: mine");
     }
 
     private WorkedExample small(String... settings) {
