@@ -95,7 +95,7 @@ final class ClockAnswer implements ReportObserver {
         List<Section> sections = new ArrayList<>();
         if (!working.rows().isEmpty()) {
             sections.add(working);
-            answer = answer.showing(firstRows(working));
+            answer = answer.showing(firstRows(new Table("", "", working.columns(), 1, working.rows())));
         }
         if (isTrueTimeKnown() && errors.rows().size() <= CLOCKS_MAX) {
             sections.add(errors);

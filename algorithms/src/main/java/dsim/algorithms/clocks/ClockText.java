@@ -8,6 +8,8 @@ import java.time.ZoneOffset;
 final class ClockText {
     private static final int DATE_LENGTH = "2000-01-01 ".length();
 
+    private static final int HALF_MICRO_NANOS = 500;
+
     private ClockText() {}
 
     /** A length of time, such as {@code 26805.01 s} or {@code 2.146 ms}. */
@@ -23,6 +25,6 @@ final class ClockText {
     }
 
     static String timeOfDay(Instant time) {
-        return PythonTime.text(time, ZoneOffset.UTC).substring(DATE_LENGTH);
+        return PythonTime.text(time.plusNanos(HALF_MICRO_NANOS), ZoneOffset.UTC).substring(DATE_LENGTH);
     }
 }

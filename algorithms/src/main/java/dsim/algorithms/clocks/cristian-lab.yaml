@@ -9,10 +9,11 @@ stop: {done-between: 10s..10min}
 network: {latency: 5ms..40ms}
 
 # TCP repeats a lost request for a connection after 1, 3, 7 and 15 s, so the devices wait longer than that.
+# A device that gets no answer tries again after a minute.
 nodes:
   server: {run: time-server, params: {dialect: text}}
-  phone: {run: cristian, clock: {offset: +2min}, params: {dialect: text, tries: 8, answer-within: 20s}}
-  laptop: {run: cristian, clock: {offset: -45s}, params: {dialect: text, tries: 8, answer-within: 20s}}
+  phone: {run: cristian, clock: {offset: +2min}, params: {dialect: text, tries: 8, answer-within: 20s, every: 1min}}
+  laptop: {run: cristian, clock: {offset: -45s}, params: {dialect: text, tries: 8, answer-within: 20s, every: 1min}}
 
 expect:
   - {always: within-bound}

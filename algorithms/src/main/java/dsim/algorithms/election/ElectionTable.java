@@ -168,6 +168,9 @@ final class ElectionTable implements ReportObserver {
 
     private static String falseAlarms(List<ObservedElection> alarms) {
         ObservedElection first = alarms.get(0);
+        if (first.firstNode.host().equals(first.occasion.node())) {
+            return ""; // a leader does not suspect itself
+        }
         String later = alarms.stream()
                 .skip(1)
                 .map(alarm -> alarm.firstNode.host() + " at " + time(alarm))

@@ -60,7 +60,7 @@ public final class UnnoticedCrash implements ReportObserver {
         return ImmutableList.of(Answer.of(
                 "No node notices that " + leader.orElseThrow().host()
                         + " has crashed, because no node probes the leader.",
-                "To let the nodes notice it, give their group 'params: {probe-every: 1s}'.",
+                "To let the nodes notice it, give their group 'params: {probe-every: 1s}', and set 'stop.at'.",
                 "Or start an election with 'workload: [{at: " + later + "s, do: elect, node: "
                         + running.iterator().next().host() + "}]'."));
     }

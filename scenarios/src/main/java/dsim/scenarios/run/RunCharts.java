@@ -54,7 +54,7 @@ final class RunCharts {
         if (!observed.sent().isEmpty()) {
             sections.add(flow());
         }
-        if (observed.delays().length > 1) {
+        if (observed.delays().length > 0) {
             sections.add(delays());
         }
         result.metrics().forEach((name, measured) -> {

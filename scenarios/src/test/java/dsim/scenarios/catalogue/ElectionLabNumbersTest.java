@@ -73,7 +73,8 @@ class ElectionLabNumbersTest {
     @ParameterizedTest
     @CsvSource({"8, 10", "8, 300", "250, 10", "300, 10"})
     void aRingNeedsTwoLaps(int n, int millis) {
-        WorkedExample.of(directory, "ring-process-five-starts", "nodes.p.count=" + n, "network.latency=" + millis + "ms")
+        WorkedExample.of(
+                        directory, "ring-process-five-starts", "nodes.p.count=" + n, "network.latency=" + millis + "ms")
                 .hasVerdict("pass")
                 .sends(Map.of("Election", n, "Coordinator", n, "Ack", 2 * n))
                 .has("/metrics/messages.sent", 4.0 * n)

@@ -31,7 +31,9 @@ class MoreTimeTest {
             ring-process-five-starts --until 4s                                  | pass
             """)
     void anElectionMissesItsDeadlineAsSoonAsItHasDied(String arguments, String verdict) {
-        assertEquals(verdict, run(arguments).get("verdict").asString());
+        String deadline = " --set expect=[{'eventually':'leader-agreed','within':'5s'}]";
+
+        assertEquals(verdict, run(arguments + deadline).get("verdict").asString());
     }
 
     /** The oracle is the same run with more time. */
