@@ -10,7 +10,7 @@ import java.util.Optional;
  * new context. It is not thread safe: only the handlers of its actor use it.
  *
  * <p>No method waits, and none calls a handler: the effect of {@link #send} or {@link #setTimer} is always a later event. The
- * simulator and the live host both implement this interface, and an actor cannot tell them apart.
+ * simulator and the live host both implement this interface, and {@code sim-core/docs/live.md} lists the few differences.
  *
  * @param <M> the message type
  * @param <T> the timer type
@@ -54,7 +54,10 @@ public interface Context<M, T> {
         setTimer(timer, Duration.ZERO);
     }
 
-    /** Closes the connection to a peer after everything sent before. Does nothing if there is none. */
+    /**
+     * Closes the connection to a peer after everything sent before. Does nothing if there is none. If both sides have connected at the
+     * same time, only the connection on which this node sends is closed.
+     */
     void close(Address peer);
 
     /**

@@ -1,6 +1,7 @@
 package dsim.live;
 
 import dsim.actor.Address;
+import dsim.actor.ByteString;
 import dsim.codec.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -121,6 +122,10 @@ final class Connection {
 
     int unreadSize() {
         return unreadTo - unreadFrom;
+    }
+
+    ByteString firstUnread(int atMost) {
+        return ByteString.of(unread, unreadFrom, Math.min(atMost, unreadSize()));
     }
 
     byte[] unread() {

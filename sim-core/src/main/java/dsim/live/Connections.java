@@ -115,9 +115,10 @@ final class Connections {
             return;
         }
         ByteBuffer in = connection.append(bytes);
+        int before = in.position();
         try {
             while (!connection.isOver() && in.hasRemaining()) {
-                int before = in.position();
+                before = in.position();
                 Optional<Decoded<Object>> decoded = Framing.decode(connection.codec, in, false);
                 if (decoded.isEmpty()) {
                     in.position(before);
@@ -128,7 +129,7 @@ final class Connections {
                 read(connection, decoded.get());
             }
         } catch (MalformedMessageException malformed) {
-            readMalformed(connection, malformed, in);
+            readMalformed(connection, malformed, in, before);
             return;
         }
         if (connection.isOver()) {
@@ -151,6 +152,7 @@ final class Connections {
         }
         if (connection.unreadSize() > node.transport.frameLimit()) {
             String frame = "a frame of more than " + node.transport.frameLimit() + " bytes";
+            node.onUnreadable(connection.peer, ByteBuffer.wrap(connection.unread()), frame);
             readInvalid(connection, frame, connection.unreadSize(), DropReason.OVERSIZE);
         }
     }
@@ -159,7 +161,9 @@ final class Connections {
         return incomplete.filter(connection -> !connection.hasReceived).map(connection -> connection.peer);
     }
 
-    private void readMalformed(Connection connection, MalformedMessageException malformed, ByteBuffer in) {
+    private void readMalformed(
+            Connection connection, MalformedMessageException malformed, ByteBuffer in, int frameStart) {
+        node.onUnreadable(connection.peer, in.duplicate().position(frameStart), String.valueOf(malformed.getMessage()));
         readInvalid(connection, Framing.describe(malformed, in), in.limit(), DropReason.MALFORMED);
     }
 
@@ -218,7 +222,7 @@ final class Connections {
         try {
             Framing.decode(connection.codec, rest, true).ifPresent(last -> read(connection, last));
         } catch (MalformedMessageException malformed) {
-            readMalformed(connection, malformed, rest);
+            readMalformed(connection, malformed, rest, 0);
         }
     }
 

@@ -34,20 +34,32 @@ final class ConversationLog {
         Conversation known = byPeer.get(connection.socket);
         if (known != null && !connection.isOver()) {
             ByteString before = connection.unreadSize() > 0 ? known.bytes() : ByteString.empty();
-            put(new Conversation(known.peer(), known.stage(), joined(before, received), nanos, false));
+            put(known.withBytes(joined(before, received), nanos));
         }
     }
 
     void afterReading(Connection connection) {
         Conversation known = byPeer.get(connection.socket);
         if (known != null && known.stage() != Stage.HEARD && connection.hasReceived) {
-            put(new Conversation(known.peer(), Stage.HEARD, known.bytes(), known.atNanos(), known.isClosed()));
+            put(known.heard());
+        }
+        if (connection.state == Connection.State.OPEN && connection.unreadSize() > 0) {
+            byPeer.computeIfPresent(
+                    connection.socket,
+                    (same, latest) -> latest.incomplete(connection.firstUnread(Conversation.BYTES_MAX)));
         }
     }
 
     void onClosed(Address peer) {
-        byPeer.computeIfPresent(
-                peer, (same, known) -> new Conversation(peer, known.stage(), known.bytes(), known.atNanos(), true));
+        byPeer.computeIfPresent(peer, (same, known) -> known.closed());
+    }
+
+    /** A caller that has stated its address gets a conversation under that address, because events use it too. */
+    void onUnreadable(Address peer, ByteBuffer frame, String reason, long nanos) {
+        put(byPeer.getOrDefault(peer, new Conversation(peer, Stage.HEARD, ByteString.empty(), nanos, false))
+                .refused(
+                        joined(ByteString.empty(), frame),
+                        reason.substring(0, Math.min(reason.length(), Conversation.BYTES_MAX))));
     }
 
     void onDatagram(Address peer, ByteBuffer received, long nanos) {

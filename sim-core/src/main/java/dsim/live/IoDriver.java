@@ -2,6 +2,7 @@ package dsim.live;
 
 import dsim.actor.Address;
 import dsim.live.control.Script;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 
 /** The input and output of nodes: sockets, or the recording of a run. Its methods never call the node. */
@@ -29,6 +30,9 @@ interface IoDriver {
     void setTimer(LiveNode node, long number, long dueNanos);
 
     void cancelTimer(LiveNode node, long number);
+
+    /** Notes why received bytes are about to be dropped, so that the user can be told. */
+    default void onUnreadable(Address peer, ByteBuffer frame, String reason) {}
 
     /** Releases the resources of a node whose actor has thrown an exception. */
     void failed(LiveNode node, NodeFailure failure);

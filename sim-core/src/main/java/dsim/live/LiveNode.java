@@ -311,8 +311,13 @@ final class LiveNode implements Context<Object, Object> {
                     .orElse(from);
             onMessage(sender, decoded.get().message());
         } catch (MalformedMessageException malformed) {
+            onUnreadable(from, datagram.duplicate().rewind(), String.valueOf(malformed.getMessage()));
             framing.drop(from, Framing.describe(malformed, datagram), size, DropReason.MALFORMED);
         }
+    }
+
+    void onUnreadable(Address peer, ByteBuffer frame, String reason) {
+        io.onUnreadable(peer, frame, reason);
     }
 
     /** Reports a datagram that could not be sent. */

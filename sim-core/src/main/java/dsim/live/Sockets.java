@@ -491,6 +491,11 @@ final class Sockets implements IoDriver {
     }
 
     @Override
+    public void onUnreadable(Address peer, ByteBuffer frame, String reason) {
+        conversations.onUnreadable(peer, frame, reason, nanos());
+    }
+
+    @Override
     public void failed(LiveNode node, NodeFailure failure) {
         stopListening(node);
         failed.accept(failure);

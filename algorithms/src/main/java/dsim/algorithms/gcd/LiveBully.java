@@ -48,6 +48,7 @@ final class LiveBully implements AdvisingObserver {
     private final boolean hasBirthday;
     private final ListedMembers members = new ListedMembers();
     private final OrderConflicts conflicts = new OrderConflicts();
+    private final UnknownAnswers unknownAnswers = new UnknownAnswers();
     private final GroupAnswer group = new GroupAnswer();
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
@@ -157,6 +158,7 @@ final class LiveBully implements AdvisingObserver {
     public void on(TraceEvent event) {
         members.on(event);
         conflicts.on(event);
+        unknownAnswers.on(event);
         group.on(event);
         String node = event.node().host();
         String type = GroupMessage.COUNTED.get(event.subject().getClass());
@@ -205,7 +207,10 @@ final class LiveBully implements AdvisingObserver {
 
     @Override
     public ImmutableList<String> warnings() {
-        return conflicts.warnings();
+        return ImmutableList.<String>builder()
+                .addAll(conflicts.warnings())
+                .addAll(unknownAnswers.warnings())
+                .build();
     }
 
     @Override

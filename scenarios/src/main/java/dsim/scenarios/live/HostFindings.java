@@ -17,9 +17,15 @@ import java.util.Optional;
  * @param hasTroubleLasted whether peers were unreachable for long enough to deserve advice
  * @param delay the longest time by which the host was late for a timer
  */
-public record HostFindings(Optional<String> cause, Optional<Reach> reach, boolean hasTroubleLasted, Duration delay) {
+public record HostFindings(
+        Optional<String> cause,
+        Optional<Reach> reach,
+        boolean hasTroubleLasted,
+        Duration delay,
+        UnreadMessages unread) {
 
-    public static final HostFindings NONE = new HostFindings(Optional.empty(), Optional.empty(), false, Duration.ZERO);
+    public static final HostFindings NONE =
+            new HostFindings(Optional.empty(), Optional.empty(), false, Duration.ZERO, UnreadMessages.NONE);
 
     /** A failure of the command, followed by its likely cause. */
     public String explained(String failure) {
@@ -31,6 +37,9 @@ public record HostFindings(Optional<String> cause, Optional<Reach> reach, boolea
         ImmutableMap.Builder<String, Object> json = ImmutableMap.builder();
         cause.ifPresent(text -> json.put("cause", text));
         reach.ifPresent(counts -> json.put("reach", counts.json()));
+        if (unread.count() > 0) {
+            json.put("unread", unread.json());
+        }
         return json.put("hasTroubleLasted", hasTroubleLasted)
                 .put("delay", delay.toNanos())
                 .buildOrThrow();
@@ -41,6 +50,7 @@ public record HostFindings(Optional<String> cause, Optional<Reach> reach, boolea
                 json.get("cause") instanceof String cause ? Optional.of(cause) : Optional.empty(),
                 json.get("reach") instanceof Map<?, ?> reach ? Optional.of(Reach.parse(reach)) : Optional.empty(),
                 Objects.equals(json.get("hasTroubleLasted"), true),
-                Duration.ofNanos(JsonReader.number(json, "delay", Long.MAX_VALUE)));
+                Duration.ofNanos(JsonReader.number(json, "delay", Long.MAX_VALUE)),
+                json.get("unread") instanceof Map<?, ?> unread ? UnreadMessages.parse(unread) : UnreadMessages.NONE);
     }
 }

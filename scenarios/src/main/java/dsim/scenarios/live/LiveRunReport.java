@@ -16,6 +16,7 @@ import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Value;
 import dsim.live.LiveSummary;
+import dsim.network.DropReason;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.run.Measured;
@@ -96,6 +97,7 @@ public final class LiveRunReport {
                             withEarlyEnd(withLosses(report)),
                             NotApplied.in(plan, result.run().scenario(), plan.isAsPlanned() && !predatesOffsets));
         }
+        report = withUnread(report);
         return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
     }
 
@@ -158,6 +160,23 @@ public final class LiveRunReport {
                 .asSection());
 
         return new Document(ofRun.title(), own.status(), own.summary(), sections.build(), ofRun.data(), own.next());
+    }
+
+    /** An old or truncated recording has no findings about unread messages, but its events still count them. */
+    private Document withUnread(Document report) {
+        Measured dropped = result.run().metrics().get("dropped.by-reason");
+        UnreadMessages unread = findings.unread().count() > 0 || dropped == null
+                ? findings.unread()
+                : UnreadMessages.ofCount(
+                        Math.round(dropped.parts().getOrDefault(DropReason.MALFORMED.toString(), 0.0)));
+        if (unread.count() == 0) {
+            return report;
+        }
+        boolean isToldByFailure = failure()
+                .filter(told -> unread.examples().stream().allMatch(each -> told.contains(each.content())))
+                .isPresent();
+        return (isToldByFailure ? report : answering(report, unread.sentences().toArray(String[]::new)))
+                .with(new Value.Fields(() -> ImmutableMap.of("unread", unread.json())).asSection());
     }
 
     private Document withLosses(Document report) {

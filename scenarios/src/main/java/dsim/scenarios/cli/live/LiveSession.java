@@ -25,7 +25,6 @@ import dsim.scenarios.cli.console.LogFile;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.live.Misunderstandings.Alternatives;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -185,7 +184,8 @@ final class LiveSession {
                             observer.failure().flatMap(any -> misunderstandings.causeOfFailure(observer.isDone())),
                             peers.reach(end.duration().toNanos()),
                             peers.hasLasted(),
-                            run.control().longestDelay()));
+                            run.control().longestDelay(),
+                            misunderstandings.unread()));
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));

@@ -11,12 +11,13 @@ import dsim.live.control.Conversation.Stage;
 import dsim.live.control.HostControl;
 import dsim.network.DropReason;
 import dsim.scenarios.live.ThisMachine;
+import dsim.scenarios.live.UnreadMessages;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,16 +38,6 @@ final class Misunderstandings implements TraceSink {
     private static final long INCOMPLETE_AFTER_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long SILENT_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /**
-     * The other protocols that a command can speak.
-     *
-     * @param dialects the option that selects a dialect, with its values, if the command has one
-     * @param couldUseTcp whether the command uses UDP, but has the option {@code --transport tcp}
-     */
-    record Alternatives(Optional<String> dialects, boolean couldUseTcp) {
-        static final Alternatives NONE = new Alternatives(Optional.empty(), false);
-    }
-
     private final HostControl<?> host;
     private final ImmutableMap<String, Address> nodes;
     private final Alternatives alternatives;
@@ -56,6 +47,7 @@ final class Misunderstandings implements TraceSink {
     private final Set<List<Object>> reported = new HashSet<>();
 
     private Optional<Conversation> unreadable = Optional.empty();
+    private UnreadMessages unread = UnreadMessages.NONE;
     private long roundNanos;
     private boolean hasSent;
 
@@ -88,14 +80,19 @@ final class Misunderstandings implements TraceSink {
             Optional<ByteString> foreign =
                     event.subject() instanceof MaybeForeign message ? message.foreignBytes() : Optional.empty();
             foreign.ifPresentOrElse(
-                    bytes -> onForeign(Address.parse(event.peer().host()), bytes, event.timeNanos()),
+                    bytes -> onForeign(event.peer(), bytes, event.timeNanos()),
                     () -> onUnderstood(event.peer().host()));
         } else if (isUnreadable(event)) {
-            host.conversations().stream()
-                    .filter(each -> each.peer().port() == event.node().port()
-                            && each.peer().toString().equals(event.node().host()))
-                    .forEach(this::onUnreadable);
+            conversationWith(event.node()).ifPresent(this::onUnreadable);
         }
+    }
+
+    /** The conversation with another program, which is given as events name it. */
+    private Optional<Conversation> conversationWith(Address traced) {
+        return host.conversations().stream()
+                .filter(each -> each.peer().port() == traced.port()
+                        && each.peer().toString().equals(traced.host()))
+                .findFirst();
     }
 
     private void onUnderstood(String peer) {
@@ -111,13 +108,9 @@ final class Misunderstandings implements TraceSink {
     }
 
     private void onForeign(Address peer, ByteString bytes, long nanos) {
-        if (bytes.size() > 0) {
-            onUnreadable(new Conversation(peer, Stage.HEARD, bytes, nanos, false));
-        } else {
-            host.conversations().stream()
-                    .filter(each -> each.peer().equals(peer))
-                    .forEach(this::onUnreadable);
-        }
+        Conversation known = conversationWith(peer)
+                .orElseGet(() -> new Conversation(Address.parse(peer.host()), Stage.HEARD, bytes, nanos, false));
+        onUnreadable(bytes.size() > 0 ? known.withBytes(bytes, nanos).heard() : known);
     }
 
     private static boolean isUnreadable(TraceEvent event) {
@@ -128,7 +121,34 @@ final class Misunderstandings implements TraceSink {
 
     private void onUnreadable(Conversation conversation) {
         unreadable = unreadable.or(() -> Optional.of(conversation));
+        if (conversation.bytes().size() > 0) {
+            unread = adding(unread, conversation);
+        }
         report(conversation, !isUnderstood(conversation));
+    }
+
+    private UnreadMessages adding(UnreadMessages known, Conversation conversation) {
+        return known.with(
+                ForeignText.of(conversation),
+                isUnderstood(conversation) ? Optional.empty() : Optional.of(cause(conversation)));
+    }
+
+    /** The messages that were refused, and those that have stayed incomplete. */
+    UnreadMessages unread() {
+        UnreadMessages all = unread;
+        for (Conversation each : host.conversations()) {
+            if (isUnfinished(each)) {
+                all = adding(all, each.refused(each.bytes(), "no complete message"));
+            }
+        }
+        return all;
+    }
+
+    /** A program that was understood may well be cut off within a message, or send a line end after it. */
+    private boolean isUnfinished(Conversation conversation) {
+        return conversation.isIncomplete()
+                && !new String(conversation.bytes().toByteArray(), StandardCharsets.ISO_8859_1).isBlank()
+                && (conversation.isClosed() ? conversation.stage() != Stage.HEARD : isOverdue(conversation));
     }
 
     /**
@@ -159,7 +179,7 @@ final class Misunderstandings implements TraceSink {
         return conversation.bytes().size() > 0
                 || conversation.stage() == Stage.CONNECTING
                 || (conversation.stage() == Stage.CALLED
-                        && alternatives.dialects().isPresent());
+                        && helpfulDialects(conversation).isPresent());
     }
 
     private boolean mayAwaitRound(Conversation conversation) {
@@ -188,7 +208,8 @@ final class Misunderstandings implements TraceSink {
 
     private void report(Conversation conversation, boolean withCause) {
         if (reported.size() < REPORTS_MAX
-                && reported.add(List.of(conversation.peer().host(), quoted(conversation.bytes())))) {
+                && reported.add(List.of(
+                        conversation.peer().host(), ForeignText.of(conversation).content()))) {
             output.accept(sentences(conversation, withCause));
         }
     }
@@ -250,7 +271,8 @@ final class Misunderstandings implements TraceSink {
         }
         return conversation.isClosed() && isUnderstood(conversation)
                 ? "ended the connection within a message"
-                : "sent this, which dsim does not understand: " + quoted(conversation.bytes());
+                : "sent this, which dsim does not understand: "
+                        + ForeignText.of(conversation).explained();
     }
 
     private String cause(Conversation conversation) {
@@ -261,29 +283,15 @@ final class Misunderstandings implements TraceSink {
         }
 
         return "It may speak another protocol"
-                + alternatives
-                        .dialects()
+                + helpfulDialects(conversation)
                         .map(option -> ", so try another " + option)
-                        .orElse("");
+                        .orElse(
+                                ". Your own programs can run together in the simulator with any protocol: see 'Your own programs' in the manual");
     }
 
-    /** The first bytes as a string of printable ASCII, with escapes as in Python. */
-    private static String quoted(ByteString bytes) {
-        StringBuilder text = new StringBuilder("\"");
-        int shown = 0;
-        for (; shown < bytes.size() && text.length() < Conversation.BYTES_MAX; shown++) {
-            byte each = bytes.at(shown);
-            text.append(
-                    switch (each) {
-                        case '\n' -> "\\n";
-                        case '\r' -> "\\r";
-                        case '\\' -> "\\\\";
-                        default ->
-                            each >= ' ' && each <= '~'
-                                    ? Character.toString(each)
-                                    : "\\x" + HexFormat.of().toHexDigits(each);
-                    });
-        }
-        return text + (shown < bytes.size() ? "\"..." : "\"");
+    /** A server may answer another dialect differently. But a program that speaks first would send the same bytes again. */
+    private Optional<String> helpfulDialects(Conversation conversation) {
+        boolean hasSpokenFirst = conversation.isCaller() || (conversation.stage() == Stage.HEARD && !hasSent);
+        return hasSpokenFirst ? alternatives.dialectsFor(conversation.bytes()) : alternatives.dialects();
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * @param values at least one value
  * @param rest the bytes after the last pickle that could be read
  */
-record PickledMessage(ImmutableList<Pickled> values, ByteString rest) {
+public record PickledMessage(ImmutableList<Pickled> values, ByteString rest) {
 
     /** A length, a tag or a separator of up to so many bytes may stand beside a pickle. */
     private static final int FRAMING_MAX = 16;
@@ -43,6 +43,11 @@ record PickledMessage(ImmutableList<Pickled> values, ByteString rest) {
                 : Optional.of(new PickledMessage(
                         ImmutableList.copyOf(values),
                         ByteString.of(bytes, in.position(), bytes.length - in.position())));
+    }
+
+    /** The first characters of a message as Python would print it; empty if it does not begin with a complete pickle. */
+    public static Optional<String> textOf(byte[] bytes, int length) {
+        return of(bytes).map(message -> message.text(length));
     }
 
     /** The protocols 0 and 1 have no header. A printable text such as {@code N.} remains a text, although it is a valid pickle. */

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,8 +40,7 @@ class LiveWarningsTest {
 
     private final VirtualHost host = new VirtualHost();
     private final List<String> printed = new ArrayList<>();
-    private final Misunderstandings protocols =
-            new Misunderstandings(host, NODES, Misunderstandings.Alternatives.NONE, printed::add);
+    private final Misunderstandings protocols = new Misunderstandings(host, NODES, Alternatives.NONE, printed::add);
 
     private record Member(ImmutableSet<Address> known, boolean needsCaller) implements AdvisingObserver {
         @Override
@@ -121,7 +121,10 @@ class LiveWarningsTest {
     void offerTheOtherDialectsIfACallerStaysSilent() {
         converse(Stage.CALLED, ByteString.empty(), false);
         new Misunderstandings(
-                        host, NODES, new Misunderstandings.Alternatives(Optional.of("--dialect"), false), printed::add)
+                        host,
+                        NODES,
+                        new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll")),
+                        printed::add)
                 .watch(() -> false, Duration.ZERO);
 
         host.pass(60);
@@ -182,13 +185,31 @@ class LiveWarningsTest {
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void offerTheOtherDialectsWheneverAFailedCommandHasNotUnderstoodItsPartner(boolean isClosed, boolean hasGivenUp) {
         Misunderstandings withDialects = new Misunderstandings(
-                host, NODES, new Misunderstandings.Alternatives(Optional.of("--dialect"), false), printed::add);
+                host, NODES, new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll")), printed::add);
 
         converse(Stage.ACCEPTED, ByteString.empty(), isClosed);
         assertTrue(withDialects.causeOfFailure(hasGivenUp).orElseThrow().contains("--dialect"));
 
         converse(Stage.HEARD, BYTES, isClosed);
         assertEquals(Optional.empty(), withDialects.causeOfFailure(hasGivenUp));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HEARD, 6869, false, 1, 0",
+        "HEARD, 6869, false, 5, 1",
+        "HEARD, 0a, false, 5, 0",
+        "HEARD, 6869, true, 5, 0",
+        "CALLED, 6869, true, 1, 1"
+    })
+    void countAMessageThatStaysIncomplete(Stage stage, String rest, boolean isClosed, int seconds, int unread) {
+        host.conversations =
+                ImmutableList.of(new Conversation(PEER, stage, BYTES, 0, isClosed).incomplete(ByteString.ofHex(rest)));
+        protocols.watch(() -> false, Duration.ZERO);
+
+        host.pass(seconds);
+
+        assertEquals(unread, protocols.unread().count());
     }
 
     @Test

@@ -55,8 +55,7 @@ final class SimulatedTerminal implements TraceSink {
         observer = observer(group.program());
         AdvisingObserver adviser = observer instanceof AdvisingObserver own ? own : event -> {};
         ImmutableMap<String, Address> nodes = ImmutableMap.of(self.host(), Address.of("127.0.0.1", self.port()));
-        Misunderstandings protocols =
-                new Misunderstandings(host, nodes, Misunderstandings.Alternatives.NONE, warnings::add);
+        Misunderstandings protocols = new Misunderstandings(host, nodes, Alternatives.NONE, warnings::add);
         protocols.watch(() -> observer.failure().isPresent(), adviser.longestRound());
         PeerWatch peers = new PeerWatch(adviser, host, nodes);
         peers.printTo((sentence, nanos) -> warnings.add(sentence));
