@@ -1,5 +1,7 @@
 package dsim.algorithms.bitcoin.metrics;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.bitcoin.client.ClientObservation.Connecting;
@@ -27,26 +29,34 @@ public final class Fetches implements Condition {
     private final Set<Address> served = new HashSet<>();
     private final SortedMap<Failure, Long> failures = new TreeMap<>();
     private long longestNanos;
-    private String last = "no client has started";
+
+    /** What has last happened to each client, the latest news last. */
+    private final Map<Address, String> news = new LinkedHashMap<>();
 
     @Override
     public void on(TraceEvent event) {
         Address client = event.node();
         if (event.subject() instanceof Connecting && !served.contains(client)) {
             startedAt.putIfAbsent(client, event.timeNanos());
-            last = client.host() + " has not fetched its block yet";
+            note(client, "has not fetched its block yet");
         } else if (event.subject() instanceof Fetched fetched) {
             if (served.add(client)) { // after a restart, the client fetches its block again
                 longestNanos = Math.max(longestNanos, event.timeNanos() - startedAt.getOrDefault(client, 0L));
             }
-            last = client.host() + " has block " + fetched.height() + " from "
-                    + fetched.peer().host();
+            note(
+                    client,
+                    "has block " + fetched.height() + " from " + fetched.peer().host());
         } else if (event.subject() instanceof PeerFailed failed) {
             failures.merge(failed.failure(), 1L, Long::sum);
-            last = client.host() + " got no block from " + failed.peer().host() + ": " + failed.sentence();
+            note(client, "got no block from " + failed.peer().host() + ": " + failed.sentence());
         } else if (event.kind() == TraceEvent.Kind.CRASH && startedAt.containsKey(client) && !served.contains(client)) {
-            last = client.host() + " crashed before it had its block";
+            note(client, "crashed before it had its block");
         }
+    }
+
+    private void note(Address client, String predicate) {
+        news.remove(client);
+        news.put(client, client.host() + " " + predicate);
     }
 
     @Override
@@ -61,7 +71,8 @@ public final class Fetches implements Condition {
 
     @Override
     public String explanation() {
-        return last;
+        Map<Address, String> relevant = holds() ? news : Maps.filterKeys(news, client -> !served.contains(client));
+        return Iterables.getLast(relevant.values(), "no client has started");
     }
 
     /** The longest time from a client's start until it first has its block, in seconds. */
