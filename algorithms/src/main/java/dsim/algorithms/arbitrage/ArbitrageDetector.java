@@ -1,5 +1,6 @@
 package dsim.algorithms.arbitrage;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -64,6 +65,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     private final QuoteBoard board;
     private final Map<ImmutableList<Currency>, Duration> foundAt = new LinkedHashMap<>();
     private Duration heardAt = Duration.ZERO;
+    private Duration silenceAfter;
     private boolean isSilent;
     private long feedMicros = Long.MIN_VALUE;
     private Duration feedMicrosAt = Duration.ZERO;
@@ -71,7 +73,8 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     public ArbitrageDetector(ArbitrageConfig config, Context<FeedMessage, Timer> context) {
         this.config = config;
         this.context = context;
-        this.board = new QuoteBoard(config.rules(), config.search());
+        this.board = new QuoteBoard(config.rules(), config.search(), config.beyondRounding());
+        this.silenceAfter = config.silenceAfter();
     }
 
     @Override
@@ -87,7 +90,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
             context.emit(new SubscriptionSent(feed, why));
             context.setTimer(Timer.RENEWAL, config.renew());
             if (why != Reason.RENEWAL) {
-                context.setTimer(Timer.SILENCE_TIMEOUT, config.silenceAfter());
+                context.setTimer(Timer.SILENCE_TIMEOUT, silenceAfter);
             }
         });
     }
@@ -108,7 +111,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         }
         heardAt = context.uptime();
         if (config.feed().isPresent()) {
-            context.setTimer(Timer.SILENCE_TIMEOUT, config.silenceAfter());
+            context.setTimer(Timer.SILENCE_TIMEOUT, silenceAfter);
         }
 
         followFeed(message);
@@ -160,6 +163,9 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     private void onSilence() {
         isSilent = true;
         context.emit(new FeedSilent(context.uptime().minus(heardAt)));
+        if (config.backOff() && silenceAfter.compareTo(config.renew()) < 0) {
+            silenceAfter = Comparators.min(silenceAfter.multipliedBy(2), config.renew());
+        }
         subscribe(Reason.SILENCE);
     }
 

@@ -72,7 +72,7 @@ final class CycleReport implements ReportObserver {
         if (!ranked.isEmpty()) {
             Cycle cycle = ranked.get(0).peak();
             Table trades = trades(cycle);
-            sections.add(trades, Answer.of(gain(cycle, ranked.size())).showing(trades));
+            sections.add(trades, Answer.of(gain(ranked)).showing(trades));
         }
         sections.addAll(caveats.sections(found));
         work.filter(first -> ranked.stream()
@@ -166,11 +166,16 @@ final class CycleReport implements ReportObserver {
                 + (tooOld.isEmpty() ? "." : ", and drops " + Numbers.grouped(tooOld.size()) + " more as too old.");
     }
 
-    private static String gain(Cycle cycle, int routes) {
-        return routes == 1
+    private static String gain(List<Route> ranked) {
+        Cycle cycle = ranked.get(0).peak();
+        boolean isLargest = ranked.stream()
+                .allMatch(route -> route.profit() <= ranked.get(0).profit());
+        return ranked.size() == 1
                 ? "The cycle " + cycle.route() + " gains " + percent(cycle)
                         + "\u00a0%. The search has not compared it with all other cycles."
-                : "Of the cycles found, " + cycle.route() + " gains the most: " + percent(cycle) + "\u00a0%.";
+                : "Of the cycles found, " + cycle.route()
+                        + (isLargest ? " gains the most: " : " has the largest clear gain: ") + percent(cycle)
+                        + "\u00a0%.";
     }
 
     private static String percent(Cycle cycle) {

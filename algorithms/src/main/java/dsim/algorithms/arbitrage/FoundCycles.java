@@ -27,13 +27,20 @@ import java.util.Set;
  */
 final class FoundCycles implements TraceSink {
 
-    /** A sequence of currencies, how often it has become profitable, and its cycle at the most profitable prices. */
-    record Route(long firstNanos, int times, Cycle peak) {
+    /** A sequence of currencies, how often it has become profitable, and its cycle at the best prices. */
+    record Route(long firstNanos, int times, Cycle peak, double profit, boolean mayBeRounding) {
+        /** A clear gain is better than any gain that rounding can explain. */
+        private static final Comparator<Route> BEST_FIRST =
+                Comparator.comparing(Route::mayBeRounding).thenComparingDouble(route -> -route.profit);
+
         private Route and(Route other) {
+            Route best = BEST_FIRST.compare(other, this) < 0 ? other : this;
             return new Route(
                     Math.min(firstNanos, other.firstNanos),
                     times + other.times,
-                    other.peak.profit() > peak.profit() ? other.peak : peak);
+                    best.peak,
+                    best.profit,
+                    best.mayBeRounding);
         }
     }
 
@@ -68,7 +75,9 @@ final class FoundCycles implements TraceSink {
 
     private void open(TraceEvent event, Cycle cycle, int times) {
         reported.add(cycle.route());
-        latest.put(new Finding(event.node(), cycle.route()), new Route(event.timeNanos(), times, cycle));
+        latest.put(
+                new Finding(event.node(), cycle.route()),
+                new Route(event.timeNanos(), times, cycle, cycle.profit(), Rounding.explains(cycle)));
         finds.add(event.node(), times);
     }
 
@@ -108,13 +117,13 @@ final class FoundCycles implements TraceSink {
         return hasFullDatagram;
     }
 
-    /** The routes, with the largest gain first. */
+    /** The routes, with the largest clear gain first. */
     List<Route> ranked() {
         Map<String, Route> all = new HashMap<>(settled);
         latest.forEach((finding, report) -> all.merge(finding.route(), report, Route::and));
         return reported.stream()
                 .flatMap(route -> Optional.ofNullable(all.get(route)).stream())
-                .sorted(Comparator.comparingDouble(route -> -route.peak().profit()))
+                .sorted(Route.BEST_FIRST)
                 .toList();
     }
 

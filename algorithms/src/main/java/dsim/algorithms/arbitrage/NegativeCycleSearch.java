@@ -229,7 +229,7 @@ final class NegativeCycleSearch {
         List<Double> excesses = new ArrayList<>();
         double most = Double.NEGATIVE_INFINITY;
         for (Step each : cycle.steps()) {
-            int step = Rates.step(rates.slot(each.from()), rates.slot(each.to()));
+            int step = rates.numberOf(each);
             double excess = Math.min(profit, excess(step, profit));
             steps.add(step);
             excesses.add(excess);

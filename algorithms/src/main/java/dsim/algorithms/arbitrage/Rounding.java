@@ -1,6 +1,10 @@
 package dsim.algorithms.arbitrage;
 
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Estimates how much of a cycle's gain can come from prices that were rounded to a few digits.
@@ -9,6 +13,7 @@ import java.util.List;
  * decimals or the same number of significant digits. So the longest prices of a cycle show the precision of the other prices.
  */
 final class Rounding {
+    private static final int SEARCHES_MAX = 100;
 
     /** The length of a price in decimal notation, as far as 32 bits can tell. */
     private record Digits(int significant, int decimals) {
@@ -29,24 +34,46 @@ final class Rounding {
 
     /** Whether the cycle might gain nothing at the prices before their rounding. */
     static boolean explains(Cycle cycle) {
-        List<Digits> prices = cycle.steps().stream()
-                .map(step -> Digits.of(step.quote().price()))
-                .toList();
+        return cycle.logFactor() <= Arrays.stream(errors(cycle.steps())).sum();
+    }
+
+    /** Searches for a cycle that pays although each exchange is charged the rounding error of its own price. */
+    static Optional<Cycle> clearCycle(Rates rates) {
+        Map<Integer, Double> fees = new HashMap<>();
+        List<Step> charged = rates.offers();
+        for (int i = 0; i < SEARCHES_MAX; i++) {
+            double[] errors = errors(charged);
+            for (int k = 0; k < errors.length; k++) {
+                fees.merge(rates.numberOf(charged.get(k)), errors[k], Math::max);
+            }
+            Optional<Cycle> cycle =
+                    new BellmanFordSearch(rates, step -> rates.cost(step) + fees.getOrDefault(step, 0.0), 0).cycle();
+            if (cycle.isEmpty() || !explains(cycle.get())) {
+                return cycle;
+            }
+            charged = cycle.get().steps(); // these prices have fewer digits than the rest of the table
+        }
+        return Optional.empty();
+    }
+
+    /** For each exchange, how much the rounding of its price may have added to the logarithm of its rate. */
+    private static double[] errors(List<Step> steps) {
+        List<Digits> prices =
+                steps.stream().map(step -> Digits.of(step.quote().price())).toList();
         int significant = prices.stream().mapToInt(Digits::significant).max().orElseThrow();
         int decimals = prices.stream().mapToInt(Digits::decimals).max().orElseThrow();
+        double[] errors = new double[steps.size()];
         if (significant < 4
                 && 2 * prices.stream().filter(price -> price.decimals() < 3).count() > prices.size()) {
-            return false; // round numbers such as 1.1 and 1.25 come from an exercise, and are exact
+            return errors; // round numbers such as 1.1 and 1.25 come from an exercise, and are exact
         }
-        double error = 0;
-        for (int i = 0; i < prices.size(); i++) {
+        for (int i = 0; i < errors.length; i++) {
             Digits price = prices.get(i);
             int kept = Math.min(decimals, price.decimals() + significant - price.significant());
-            double share = 0.5
-                    * StrictMath.pow(10, -kept)
-                    / cycle.steps().get(i).quote().price();
-            error += 2 * QuoteRules.FLOAT_ROUNDING - StrictMath.log1p(-share);
+            double share =
+                    0.5 * StrictMath.pow(10, -kept) / steps.get(i).quote().price();
+            errors[i] = 2 * QuoteRules.FLOAT_ROUNDING - StrictMath.log1p(-share);
         }
-        return cycle.logFactor() <= error;
+        return errors;
     }
 }

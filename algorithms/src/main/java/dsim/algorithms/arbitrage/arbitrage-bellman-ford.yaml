@@ -16,11 +16,15 @@ nodes:
     params:
       repeat: true   # each detector gets all prices, once
       repeat-after: never
+      lifetime: 2000h
       script: |
         0,EUR,USD,1.10
         0,GBP,USD,1.25
         0,EUR,GBP,0.90
-  detector: {run: arbitrage, params: {feed: feed, search: bellman-ford, silence-after: 1min}}
+  detector:
+    run: arbitrage
+    # With rare renewals and a growing timeout, the pauses between daily prices cost hardly any messages.
+    params: {feed: feed, search: bellman-ford, renew: 500h, silence-after: 1min, back-off: true}
 
 expect:
   - {always: no-false-loops}

@@ -49,7 +49,9 @@ class ArbitrageDetectorTest {
                         QuoteBoardTest.RULES,
                         clock,
                         ArbitrageConfig.Search.INCREMENTAL,
-                        Optional.empty()),
+                        Optional.empty(),
+                        false,
+                        true),
                 context);
     }
 

@@ -36,7 +36,9 @@ class LiveDetectorTest {
                         QuoteBoardTest.RULES,
                         ArbitrageConfig.Clock.OWN,
                         ArbitrageConfig.Search.INCREMENTAL,
-                        Optional.empty()),
+                        Optional.empty(),
+                        false,
+                        true),
                 "",
                 () -> 0));
         Cycle cycle = new Cycle(ImmutableList.of(step("USD", "EUR", 0.5), step("EUR", "USD", 2.5)));

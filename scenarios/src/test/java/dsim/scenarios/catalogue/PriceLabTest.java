@@ -155,7 +155,10 @@ class PriceLabTest {
 
     @Test
     void countsTheFindersAmongManyDetectors() throws IOException {
-        JsonNode report = json(run(CYCLE, " --set nodes.detector.count=6 --set network.loss=50% --seed 3"));
+        Shell.Said said = run(CYCLE, " --set nodes.detector.count=6 --set network.loss=50% --seed 3");
+        JsonNode report = JsonMapper.shared().readTree(said.out());
+
+        assertEquals("vacuous", report.get("verdict").asString());
 
         assertTrue(report.get("answer").toString().contains(found(report) + " of 6"), report.get("answer")::toString);
     }

@@ -14,7 +14,10 @@ import org.jgrapht.alg.shortestpath.NegativeCycleDetectedException;
 import org.jgrapht.graph.DefaultWeightedEdge;
 import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 
-/** A generated table of rounded prices, with JGraphT's opinion of it. The seed's lowest four bits choose the kind of table. */
+/**
+ * A generated table of rounded prices, with JGraphT's opinion of it. The seed's lowest four bits choose the kind of table. From the
+ * seed 64 on, the smallest prices have a single digit, and the planted gain is between 0.5 % and 3 %.
+ */
 final class PriceTable {
 
     private record Row(String base, String quote, BigDecimal price) {}
@@ -30,10 +33,12 @@ final class PriceTable {
         hasBothDirections = (seed & 2) != 0;
         double spread = hasBothDirections && (seed & 4) != 0 ? 0.004 : 0;
         boolean isSparse = (seed & 8) != 0;
-        decimals = random.nextInt(3, 9);
-        // The smallest price keeps three digits.
+        boolean isHard = seed >= 64;
+        decimals = isHard ? random.nextInt(4, 6) : random.nextInt(3, 9);
+        double gain = isHard ? 1.005 + 0.025 * Math.pow(random.nextDouble(), 2) : 1.03;
+        int smallestInLastDigits = isHard ? 1 : 400;
         double[] values = random.doubles(currencies)
-                .map(share -> Math.pow(Math.pow(10, decimals) / 400, share))
+                .map(share -> Math.pow(Math.pow(10, decimals) / smallestInLastDigits, share))
                 .toArray();
         int cheap = random.nextInt(currencies - 1);
         planted = List.of(name(cheap), name(cheap + 1));
@@ -45,7 +50,7 @@ final class PriceTable {
                     double price = values[from]
                             / values[to]
                             * (1 - spread * random.nextDouble())
-                            * Math.pow(1.03, isOff ? to - from : 0);
+                            * Math.pow(gain, isOff ? to - from : 0);
                     rows.add(new Row(
                             name(from),
                             name(to),
@@ -59,7 +64,7 @@ final class PriceTable {
         return "C" + (char) ('A' + currency / 26) + (char) ('A' + currency % 26);
     }
 
-    /** The currencies of the exchange that pays 3 % too much, if the table has such an exchange. */
+    /** The currencies of the exchange that pays too much, if the table has such an exchange. */
     List<String> planted() {
         return planted;
     }
@@ -77,7 +82,7 @@ final class PriceTable {
 
     /** Whether a cycle pays, however the prices were rounded. */
     boolean hasClearOpportunity() {
-        return hasCycle(price -> 0.501 * Math.pow(10, -decimals) / price + 1e-6);
+        return hasCycle(price -> 1e-6 - Math.log1p(-0.501 * Math.pow(10, -decimals) / price));
     }
 
     /** Whether a cycle pays although each exchange costs a share that depends on its price. */

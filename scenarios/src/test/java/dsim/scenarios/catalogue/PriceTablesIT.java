@@ -52,6 +52,17 @@ class PriceTablesIT {
         assertOneAnswer(currencies, seed);
     }
 
+    static IntStream hard() {
+        return IntStream.range(64, 96);
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("hard")
+    void tinyPricesHideNoSmallGain(int seed) throws IOException {
+        assertOneAnswer(List.of(5, 8, 12).get(seed % 3), seed);
+    }
+
     @ParameterizedTest
     @CsvSource({"12, 6, bellman-ford", "20, 1, incremental", "20, 3, bellman-ford"})
     void aLiveFeedGivesThatAnswerToo(int currencies, int seed, String search) throws IOException {
