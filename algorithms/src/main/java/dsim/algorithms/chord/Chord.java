@@ -29,6 +29,7 @@ import dsim.algorithms.chord.metrics.RingReport;
 import dsim.algorithms.chord.metrics.RingView;
 import dsim.algorithms.chord.metrics.SplitByPartition;
 import dsim.algorithms.chord.metrics.StableBase;
+import dsim.algorithms.chord.metrics.ValuesKept;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.node.ChordNode;
 import dsim.algorithms.chord.protocol.ChordMessage;
@@ -110,8 +111,6 @@ public final class Chord implements AlgorithmProvider {
                 .revision(2, EARLIER_ANSWERS)
                 .tolerates(Chord::tolerance)
                 .assumes("fewer neighbours than successors, and than replicas, fail at the same time")
-                .assumes("a failed member returns only after others have closed the ring without it; otherwise its"
-                        + " entries are lost")
                 .assumes(
                         "answers arrive within answer-within; a member whose answers are late or lost counts as failed")
                 .assumes("the network is not partitioned: each side may form a ring, and two rings never merge")
@@ -170,6 +169,11 @@ public final class Chord implements AlgorithmProvider {
                         "the owner of each entry holds it. The check is vacuous if no entry is stored",
                         run -> RingCheck.ofEntries())
                 .check(
+                        "values-kept",
+                        "a live member holds each key whose put was acknowledged, unless a client has removed the key. The check is vacuous without such a key",
+                        run -> new ValuesKept(run.config()),
+                        Trait.GIVES_WAY)
+                .check(
                         "stable-base",
                         "r + 1 members have never left, as the corrected protocol requires."
                                 + " The check is vacuous if there never were r + 1 members",
@@ -219,6 +223,7 @@ public final class Chord implements AlgorithmProvider {
                 .revision(3, "a newcomer of a course's dialect does not wait for its own update")
                 .revision(4, "keys with the same identifier keep their own values")
                 .revision(5, "with short identifiers, a removal names its key", "messages.by-type", "messages.bytes")
+                .revision(6, "after a failure, copies return to their owners, and newcomers try other nodes")
                 .build();
     }
 

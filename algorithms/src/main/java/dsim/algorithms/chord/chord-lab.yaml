@@ -17,15 +17,16 @@ nodes:
     params: {transport: stream, bits: 8, identifiers: random, successors: 2, answer-within: 10s, stabilise-every: 1s..3s}
 
 workload:
-  - {at: 12s, do: put, node: n1, key: apple, value: red}
-  - {at: 90s, do: put, node: n2, else: n1, key: lime, value: green}
-  - {at: 100s, do: get, node: n9, else: n1, key: apple}
-  - {at: 101s, do: get, node: n6, else: n1, key: lime}
+  - {at: 12s, do: put, node: n1, else: {running: n}, key: apple, value: red}
+  - {at: 90s, do: put, node: n2, else: {running: n}, key: lime, value: green}
+  - {at: 100s, do: get, node: n9, else: {running: n}, key: apple}
+  - {at: 101s, do: get, node: n6, else: {running: n}, key: lime}
 
 expect:
   - {finally: ordered-ring}
   - {finally: successors-right}
   - {finally: keys-at-their-owner}
+  - {finally: values-kept}
   - {finally: requests-done}
   - {linearizable: map}
 

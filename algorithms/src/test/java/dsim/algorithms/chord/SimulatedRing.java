@@ -71,7 +71,8 @@ final class SimulatedRing {
                 new WireFormat(Dialect.DSIM, OptionalInt.of(bits), Optional.empty(), Transport.Kind.DATAGRAM),
                 new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
                 ChordConfig.Refresh.IN_TURN,
-                ChordConfig.Bug.NONE);
+                ChordConfig.Bug.NONE,
+                true);
         ActorFactory<ChordMessage, Timer> factory =
                 ChordNode.factory(new GroupContext<>("n", config, ImmutableMap.of("n", nodes), ImmutableMap.of()));
         simulation.network(key -> Network.builder(nodes.size(), Link.of(Latency.constant(Duration.ofMillis(1))))

@@ -32,6 +32,9 @@ public record Origin(
     /** The first format in which a record or recording without a hash is invalid. */
     private static final int FORMAT_ALWAYS_HASHED = 3;
 
+    private static final int CHORD_RECOVERS = 6;
+    private static final int ARBITRAGE_BEYOND_ROUNDING = 4;
+
     /** The first revision of Chord in which a removal names its key. */
     private static final int CHORD_REMOVES_BY_KEY = 5;
 
@@ -114,6 +117,12 @@ public record Origin(
     /** The definition of a scenario in a file of this origin, as the current format has it. */
     public String definition(String stored) {
         String definition = DefinitionMigration.from(format, stored);
+        if (revisions.getOrDefault("chord", 0) < CHORD_RECOVERS) {
+            definition = DefinitionMigration.withParameter(definition, "chord", "recover: false");
+        }
+        if (revisions.getOrDefault("arbitrage", 0) < ARBITRAGE_BEYOND_ROUNDING) {
+            definition = DefinitionMigration.withParameter(definition, "arbitrage", "beyond-rounding: false");
+        }
         if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
             definition = DefinitionMigration.withSharedChordValues(definition);
         }

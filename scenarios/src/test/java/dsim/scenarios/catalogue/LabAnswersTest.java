@@ -176,7 +176,7 @@ class LabAnswersTest {
 
     @Test
     void chordSaysWhyARequestWasRefused() {
-        String answer = run(1, "chord-lab", "nodes.n.count=3", "faults=[{at: 70s, crash: n2}]")
+        String answer = run(1, "chord-lab", "nodes.n.count=3", "faults=[{at: 70s, crash: n2}]", "workload[1].else=n1")
                 .get("answer")
                 .toString();
 

@@ -78,7 +78,7 @@ final class FingerTables implements TraceSink {
         }
     }
 
-    List<Span> spans(Linked member) {
+    private List<Span> spans(Linked member) {
         Peer self = member.self();
         IdSpace space = config.format().space();
         List<Peer> known = new ArrayList<>(fingersOf(self));

@@ -1,56 +1,84 @@
 package dsim.algorithms.chord.metrics;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.algorithms.chord.metrics.FingerTables.Span;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Says which fingers the last join has changed. These are the fingers of other members that now point at the newcomer. */
+/**
+ * Says which fingers the last join has changed. A newcomer takes over the identifiers after the member that precedes it when it joins. A
+ * finger that starts there is recorded as soon as it points at the newcomer, so later failures neither add nor remove a change.
+ */
 final class LastJoin implements TraceSink {
     private static final int NAMES_MAX = 5;
 
-    /** The members in the order in which they became known. A live node learns of other processes only through its pointers. */
-    private final Set<Peer> arrivals = new LinkedHashSet<>();
+    /** The first join of a member, with the fingers of earlier members that have changed so far. */
+    private record Join(int number, Peer before, Peer newcomer, Map<Peer, Span> changes) {}
 
-    private boolean hasCrash;
+    private final IdSpace space;
+    private final RingView ring;
+    private final Map<Peer, Join> joins = new LinkedHashMap<>();
+
+    /** The ring must receive each event before this object does. */
+    LastJoin(IdSpace space, RingView ring) {
+        this.space = space;
+        this.ring = ring;
+    }
 
     @Override
     public void on(TraceEvent event) {
-        hasCrash |= event.kind() == TraceEvent.Kind.CRASH;
         if (event.subject() instanceof Linked linked) {
-            arrivals.addAll(linked.successors());
-            arrivals.add(linked.self());
+            // A live node learns of other processes only through its successors.
+            Peer before = linked.self();
+            for (Peer successor : linked.successors()) {
+                onMember(before, successor);
+                before = successor;
+            }
+            onMember(ring.before(linked.self()), linked.self());
+            linked.successors().stream().limit(1).forEach(first -> onFinger(linked.self(), first));
+        } else if (event.subject() instanceof Fingers table) {
+            table.fingers().forEach(finger -> onFinger(table.self(), finger));
         }
     }
 
-    /** Empty if no finger points at a member that came later than the finger's own member. */
-    String inWords(RingView ring, FingerTables fingers, Function<Peer, String> name) {
-        List<Peer> earlier = new ArrayList<>(arrivals);
-        while (!earlier.isEmpty()) {
-            Peer newcomer = earlier.remove(earlier.size() - 1);
-            if (ring.isObserved(newcomer) && !ring.isMember(newcomer.id())) {
-                continue;
+    private void onMember(Peer before, Peer member) {
+        joins.computeIfAbsent(
+                member, first -> new Join(joins.size(), before, member, new TreeMap<>(Comparator.comparing(Peer::id))));
+    }
+
+    private void onFinger(Peer member, Peer finger) {
+        Join own = joins.get(member);
+        Join join = joins.get(finger);
+        if (own != null && join != null && own.number < join.number) {
+            int first = space.distance(member.id(), join.before.id()).bitLength();
+            int end = space.distance(member.id(), finger.id()).bitLength();
+            if (first < end) {
+                join.changes.put(member, new Span(first, end, finger));
             }
-            Set<Peer> present = new HashSet<>(earlier);
-            List<String> changes = ring.members().stream()
-                    .filter(member -> present.contains(member.self()))
-                    .flatMap(member -> fingers.spans(member).stream()
-                            .filter(span -> span.finger().equals(newcomer))
-                            .map(span -> span.numbers() + " of " + name.apply(member.self())))
-                    .toList();
+        }
+    }
+
+    /** Empty if no join has changed a finger. */
+    String inWords(Function<Peer, String> name) {
+        for (Join join : Lists.reverse(new ArrayList<>(joins.values()))) {
+            List<String> changes = new ArrayList<>();
+            join.changes.forEach((member, span) -> changes.add(span.numbers() + " of " + name.apply(member)));
             if (!changes.isEmpty()) {
-                return "The join of " + name.apply(newcomer) + " has changed these fingers"
-                        + (hasCrash ? " of the running nodes: " : ": ")
+                return "The join of " + name.apply(join.newcomer) + " has changed these fingers: "
                         + String.join(", ", Iterables.limit(changes, NAMES_MAX))
-                        + (changes.size() > NAMES_MAX ? " and more" : "")
-                        + ".";
+                        + (changes.size() > NAMES_MAX ? " and more" : "") + ".";
             }
         }
         return "";

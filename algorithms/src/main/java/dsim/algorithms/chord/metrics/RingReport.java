@@ -61,7 +61,7 @@ public final class RingReport implements ReportObserver {
     /** The last lookup of each length. */
     private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
 
-    private final LastJoin lastJoin = new LastJoin();
+    private final LastJoin lastJoin;
     private int crashes;
 
     /** The running nodes that have tried to join in vain, each with its reason. */
@@ -70,6 +70,7 @@ public final class RingReport implements ReportObserver {
     public RingReport(ChordConfig config) {
         this.config = config;
         this.fingers = new FingerTables(config);
+        this.lastJoin = new LastJoin(config.format().space(), ring);
         this.circle =
                 new BigDecimal(BigInteger.ONE.shiftLeft(config.format().space().bits()));
     }
@@ -135,8 +136,7 @@ public final class RingReport implements ReportObserver {
                 .get(lookup.map(shown -> members.indexOf(shown.self())).orElse(0));
         Table fingerTable = fingers.of(example);
         Answer summary = Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords());
-        String join =
-                config.begin() == ChordConfig.Beginning.EMPTY ? lastJoin.inWords(ring, fingers, this::nameWithId) : "";
+        String join = config.begin() == ChordConfig.Beginning.EMPTY ? lastJoin.inWords(this::nameWithId) : "";
         String collisions = requests.isEmpty() ? "" : config.format().collisionWarning(requests.keys());
         // Crashes add a timeline, an empty line, and often a sentence about refused requests.
         int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2) - (join.isEmpty() ? 0 : 2);

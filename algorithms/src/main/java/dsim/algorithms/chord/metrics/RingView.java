@@ -104,6 +104,12 @@ public final class RingView implements TraceSink {
                 .map(entry -> entry.getValue().self());
     }
 
+    /** The live member before a live member, whatever their pointers say. */
+    Peer before(Peer member) {
+        Map.Entry<BigInteger, Linked> lower = members.lowerEntry(member.id());
+        return (lower == null ? members.lastEntry() : lower).getValue().self();
+    }
+
     /** The first successor of a member that is alive. */
     Optional<Linked> next(Linked member) {
         return member.successors().stream()

@@ -58,7 +58,12 @@ public record ChordConfig(
         Refresh refresh,
 
         @Param(value = "a known bug, as an exercise", byDefault = "none")
-        Bug bug) {
+        Bug bug,
+
+        @Param(
+                value = "after a failure, copies return to their owners, and newcomers try other nodes",
+                byDefault = "true")
+        boolean recover) {
 
     public enum Bug {
         NONE,

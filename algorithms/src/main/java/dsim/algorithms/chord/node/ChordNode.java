@@ -66,6 +66,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     private final Calls calls;
     private ImmutableList<Member> members;
     private int sessions;
+    private int failedJoins;
     private boolean isAway;
 
     private ChordNode(
@@ -166,14 +167,24 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             joinRest();
             return;
         }
-        Address contact = config.join()
-                .orElseGet(() -> sessions == 0 && context.restoredState().isEmpty()
-                        ? nodes.get(0)
-                        : context.random("contact").pick(others));
+        Address contact = config.join().orElseGet(() -> contactAmong(others));
         members.stream()
                 .filter(member -> !member.isMember())
                 .forEach(member -> member.join(
                         new Peer(Envelope.ANY, contact), () -> context.setTimer(new Timer.JoinAgain(), JOIN_PAUSE)));
+    }
+
+    /**
+     * A newcomer asks the first node, and a node that returns asks a random node. But that node may be down, or no member yet. So every
+     * second attempt goes through the nodes in their order, because the earliest nodes are the most likely to be members.
+     */
+    private Address contactAmong(ImmutableList<Address> others) {
+        if (config.recover() && sessions == 0 && failedJoins % 2 == 1) {
+            return others.get(failedJoins / 2 % others.size());
+        }
+        return sessions == 0 && context.restoredState().isEmpty()
+                ? nodes.get(0)
+                : context.random("contact").pick(others);
     }
 
     /** The further members of the first node join through the first one. */
@@ -253,6 +264,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             }
             pause(stabilise.member());
         } else if (timer instanceof Timer.JoinAgain) {
+            failedJoins++;
             join();
         } else if (timer instanceof Timer.RandomLookup) {
             search(space.hash(Long.toString(context.random("keys").nextLong())), found -> {});

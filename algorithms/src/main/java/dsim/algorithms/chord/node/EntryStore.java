@@ -96,6 +96,16 @@ final class EntryStore {
         holders = ImmutableList.of();
     }
 
+    /** Whether this member has ever known a predecessor. */
+    boolean hasHadPredecessor() {
+        return before.isPresent();
+    }
+
+    /** Lets all copies travel back to their owners, which store them and copy them to their successors again. */
+    void returnCopies() {
+        toMove.addAll(copies().toList());
+    }
+
     /**
      * Sends entries to their owner, and copies of the own ones to the members behind this one.
      *

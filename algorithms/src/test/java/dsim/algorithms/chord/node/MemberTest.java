@@ -50,7 +50,8 @@ class MemberTest {
                 new WireFormat(Dialect.DSIM, OptionalInt.of(bits), Optional.empty(), Transport.Kind.DATAGRAM),
                 new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
                 ChordConfig.Refresh.IN_TURN,
-                ChordConfig.Bug.NONE);
+                ChordConfig.Bug.NONE,
+                true);
     }
 
     private static List<Member> ring(int bits, int... ids) {

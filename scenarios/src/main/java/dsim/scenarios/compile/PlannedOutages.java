@@ -1,0 +1,37 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.scenarios.model.Group;
+import java.time.Duration;
+
+/** What a scenario says, before its run, about the nodes that cannot take a request. */
+record PlannedOutages(ImmutableList<Group> groups, FaultSchedule faults) {
+    static final PlannedOutages NONE = new PlannedOutages(ImmutableList.of(), FaultSchedule.none());
+
+    /** Whether a node has started before a time, and has not crashed by then. A restarted node may not be ready yet, so it does not count. */
+    boolean isRunning(Address node, Duration at) {
+        return groups.stream().anyMatch(group -> hasStarted(group, node, at))
+                && faults.entries().stream()
+                        .noneMatch(entry -> entry.at().compareTo(at) <= 0 && crashes(entry.fault(), node));
+    }
+
+    private static boolean hasStarted(Group group, Address node, Duration at) {
+        Integer number = group.numbers().get(node);
+        return number != null && group.start().of(number - 1).compareTo(at) < 0;
+    }
+
+    private static boolean crashes(Fault fault, Address node) {
+        return (fault instanceof Fault.Crash || fault instanceof Fault.PowerLoss)
+                && names(((Fault.OfNodes) fault).nodes(), node);
+    }
+
+    private static boolean names(Target target, Address node) {
+        return target instanceof Target.Union union
+                ? union.parts().stream().anyMatch(part -> names(part, node))
+                : target instanceof Target.Nodes nodes && nodes.addresses().contains(node);
+    }
+}
