@@ -38,7 +38,9 @@ final class LabGoals implements TraceSink {
     /** Whether a lab has reached its goal, and the names and numbers that its answer has to contain. */
     record Goal(boolean isReached, List<String> facts) {}
 
+    /** The observations and the crashes, in their order. */
     private final List<TraceEvent> observations = new ArrayList<>();
+
     private final Set<String> running = new TreeSet<>();
     private long gossipCopies;
 
@@ -46,7 +48,10 @@ final class LabGoals implements TraceSink {
     public void on(TraceEvent event) {
         switch (event.kind()) {
             case START -> running.add(event.node().host());
-            case CRASH -> running.remove(event.node().host());
+            case CRASH -> {
+                running.remove(event.node().host());
+                observations.add(event.copy());
+            }
             case OBSERVATION -> observations.add(event.copy());
             case DELIVER -> gossipCopies += event.subject() instanceof LabMessage.Gossip ? 1 : 0;
             default -> {}
@@ -132,14 +137,18 @@ final class LabGoals implements TraceSink {
         return new Goal(isRejected, isRejected ? List.of("7fffff") : List.of());
     }
 
-    /** Each running peer has every message since its join, and the seeds remove the crashed peers and no others. */
+    /** Each running peer has every message since its last join. The seeds remove all dead peers, and only peers that have crashed. */
     Goal gossip() {
         SetMultimap<String, RumourId> missing = HashMultimap.create();
         Set<String> joined = new HashSet<>();
+        Set<String> crashed = new HashSet<>();
         for (TraceEvent event : observations) {
             String peer = event.node().host();
             if (event.subject() instanceof GossipObservation.Joined) {
                 joined.add(peer);
+            } else if (event.kind() == TraceEvent.Kind.CRASH && joined.remove(peer)) {
+                crashed.add(peer);
+                missing.removeAll(peer);
             } else if (event.subject() instanceof GossipObservation.Originated said) {
                 joined.stream()
                         .filter(other -> running.contains(other) && !other.equals(peer))
@@ -152,7 +161,10 @@ final class LabGoals implements TraceSink {
                 .map(each -> each.peer().address().host())
                 .collect(Collectors.toSet());
         int received = all(LabObservation.GossipReceived.class).size();
-        boolean isReached = received > 0 && missing.isEmpty() && removed.equals(Sets.difference(joined, running));
+        boolean isReached = received > 0
+                && missing.isEmpty()
+                && crashed.containsAll(removed)
+                && removed.containsAll(Sets.difference(crashed, running));
         return new Goal(
                 isReached, isReached ? List.of(Numbers.counted(gossipCopies - received, "duplicate")) : List.of());
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every lab answers "what if?": under loss, crashes and other sizes, its verdict and its answer agree with {@link LabGoals}. */
+/** Every lab answers "what if?": under faults, late starts and other sizes, its verdict and its answer agree with {@link LabGoals}. */
 class WhatIfTest {
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
@@ -74,10 +74,17 @@ class WhatIfTest {
 
     private static List<String> changes(Lab lab) {
         Scenario written = read(lab.scenario, Overrides.none());
-        List<String> changes = new ArrayList<>(List.of("network.loss=1%", "network.loss=10%", "network.loss=100%"));
+        List<String> changes = new ArrayList<>(
+                List.of("network.loss=1%", "network.loss=10%", "network.loss=100%", "network.latency=300ms"));
         for (Group group : written.groups()) {
             if (group.name().equals(lab.group)) {
                 changes.add("nodes." + lab.group + ".count=" + 3 * group.size());
+                String first = group.addresses().get(0).host();
+                String middle = group.addresses().get(group.size() / 2).host();
+                changes.add("faults=[{at: %s, for: 2s, crash: %s}]".formatted(lab.late, middle));
+                changes.add("nodes.%s.start=%s".formatted(middle, lab.late));
+                changes.add("faults=[{at: %s, for: 5s, partition: [[%s], [all]], may-be-idle: true}]"
+                        .formatted(lab.early, first));
                 if (lab.fewer < group.size()) {
                     changes.add("nodes." + lab.group + (lab.fewer == 0 ? "=" : ".count=" + lab.fewer));
                 }

@@ -36,10 +36,11 @@ class LabsPageIT {
 
     private static final Pattern IN_TERMINAL = Pattern.compile("dsim (.*?) +# (terminal \\d)");
     private static final Pattern CTRL_C = Pattern.compile("# press Ctrl-C in (terminal \\d)");
+    private static final Pattern LIVE = Pattern.compile("^dsim live | --live | terminal \\d");
     private static final Pattern OWN_PORT = Pattern.compile("(?<=--listen 127\\.0\\.0\\.1:|--port )\\d{4,5}");
     private static final Pattern SERVER_PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d{4,5}");
 
-    /** Ports, and times that were measured to the millisecond or better. */
+    /** The ports of live runs, and times that they have measured to the millisecond or better. */
     private static final Pattern VARYING =
             Pattern.compile("(?<=127\\.0\\.0\\.1:|127\\.0\\.0\\.1', )\\d+|[-+−]?\\d+\\.\\d{3,}(?= m?s\\b)");
 
@@ -80,9 +81,10 @@ class LabsPageIT {
                     type(line);
                 }
             } else if (block.language().equals("output")) {
-                for (String line : block.text().lines().map(LabsPageIT::masked).toList()) {
+                for (String line :
+                        block.text().lines().map(LabsPageIT::collapsed).toList()) {
                     if (!line.equals("...")) {
-                        await(line);
+                        expect(line);
                     }
                 }
             } else if (file.matches()) {
@@ -123,6 +125,17 @@ class LabsPageIT {
         }
     }
 
+    /** A simulation is repeatable, so the page must show each of its numbers exactly. */
+    private void expect(String line) throws IOException {
+        if (LIVE.matcher(lastCommand).find()) {
+            await(masked(line));
+        } else {
+            assertTrue(
+                    (" " + collapsed(printed.toString()) + " ").contains(" " + line + " "),
+                    () -> "'" + line + "' is missing in:\n" + printed);
+        }
+    }
+
     /** A measurement is repeated, because it is a snapshot: one seed may still list a peer that the other seed has just removed. */
     private void await(String line) throws IOException {
         long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
@@ -141,8 +154,11 @@ class LabsPageIT {
         return printed + terminals.values().stream().map(Running::printed).collect(Collectors.joining());
     }
 
+    private static String collapsed(String text) {
+        return CharMatcher.whitespace().trimAndCollapseFrom(text, ' ');
+    }
+
     private static String masked(String text) {
-        return VARYING.matcher(CharMatcher.whitespace().trimAndCollapseFrom(text, ' '))
-                .replaceAll("#");
+        return VARYING.matcher(collapsed(text)).replaceAll("#");
     }
 }
