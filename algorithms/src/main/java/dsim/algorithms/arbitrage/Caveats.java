@@ -48,18 +48,18 @@ final class Caveats implements TraceSink {
 
     /** The sentences and their data. */
     ImmutableList<Section> sections(FoundCycles found) {
-        List<Cycle> ranked =
-                found.ranked().stream().map(FoundCycles.Route::peak).toList();
+        List<FoundCycles.Route> routes = found.ranked();
+        List<Cycle> ranked = routes.stream().map(FoundCycles.Route::peak).toList();
         int transientCycles = found.transientRoutes();
         boolean isLimited = isCycleLimitReached(ranked.size());
-        boolean mayBeRounding = !ranked.isEmpty() && Rounding.explains(ranked.get(0));
+        boolean mayBeRounding = !ranked.isEmpty() && routes.get(0).mayBeRounding();
         int dropped = beyondLimit.elementSet().stream()
                 .mapToInt(beyondLimit::count)
                 .max()
                 .orElse(0);
         return ImmutableList.of(
                 Answer.of(
-                        rounding(ranked, mayBeRounding),
+                        rounding(routes, mayBeRounding),
                         isLimited
                                 ? "At its limit of " + QuoteBoard.CYCLES_MAX
                                         + " cycles, the search went on only for larger gains."
@@ -84,8 +84,9 @@ final class Caveats implements TraceSink {
                         new Facts.Fact("transientCycles", "", transientCycles)));
     }
 
-    private static String rounding(List<Cycle> ranked, boolean explainsBest) {
-        long explained = ranked.stream().filter(Rounding::explains).count();
+    private static String rounding(List<FoundCycles.Route> ranked, boolean explainsBest) {
+        long explained =
+                ranked.stream().filter(FoundCycles.Route::mayBeRounding).count();
         if (explained == 0) {
             return "";
         }

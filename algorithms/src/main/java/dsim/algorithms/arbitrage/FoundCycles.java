@@ -63,6 +63,8 @@ final class FoundCycles implements TraceSink {
             lastDatagram.put(event.node(), datagram);
             // A feed leaves the last place empty rather than separate the two directions of a pair.
             hasFullDatagram |= datagram.quotes().size() >= Quotes.MOST - 1;
+        } else if (event.kind() == TraceEvent.Kind.ACTION && event.subject() instanceof Quotes table) {
+            lastDatagram.put(event.node(), table); // offline, each table arrives whole
         } else if (event.subject() instanceof CycleFound found) {
             close(event.node(), found.cycle(), false); // a crash ends a cycle without a report
             open(event, found.cycle(), 1);
@@ -74,10 +76,12 @@ final class FoundCycles implements TraceSink {
     }
 
     private void open(TraceEvent event, Cycle cycle, int times) {
+        Quotes datagram = lastDatagram.get(event.node());
+        boolean mayBeRounding = Rounding.explains(cycle, () -> datagram == null ? List.of() : datagram.quotes());
         reported.add(cycle.route());
         latest.put(
                 new Finding(event.node(), cycle.route()),
-                new Route(event.timeNanos(), times, cycle, cycle.profit(), Rounding.explains(cycle)));
+                new Route(event.timeNanos(), times, cycle, cycle.profit(), mayBeRounding));
         finds.add(event.node(), times);
     }
 

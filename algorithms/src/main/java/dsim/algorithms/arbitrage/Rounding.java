@@ -1,10 +1,13 @@
 package dsim.algorithms.arbitrage;
 
+import dsim.algorithms.pricefeed.Quote;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Estimates how much of a cycle's gain can come from prices that were rounded to a few digits.
@@ -34,7 +37,22 @@ final class Rounding {
 
     /** Whether the cycle might gain nothing at the prices before their rounding. */
     static boolean explains(Cycle cycle) {
-        return cycle.logFactor() <= Arrays.stream(errors(cycle.steps())).sum();
+        return cycle.logFactor() <= Arrays.stream(errors(quotes(cycle.steps()))).sum();
+    }
+
+    /** Like {@link #explains(Cycle)}. But a cycle's prices may all look round by chance, so the table then shows their precision. */
+    static boolean explains(Cycle cycle, Supplier<List<Quote>> table) {
+        List<Quote> quotes = new ArrayList<>(quotes(cycle.steps()));
+        double error = Arrays.stream(errors(quotes)).sum();
+        if (error == 0) {
+            quotes.addAll(table.get());
+            error = Arrays.stream(errors(quotes), 0, cycle.steps().size()).sum();
+        }
+        return cycle.logFactor() <= error;
+    }
+
+    static List<Quote> quotes(List<Step> steps) {
+        return steps.stream().map(Step::quote).toList();
     }
 
     /** Searches for a cycle that pays although each exchange is charged the rounding error of its own price. */
@@ -42,7 +60,7 @@ final class Rounding {
         Map<Integer, Double> fees = new HashMap<>();
         List<Step> charged = rates.offers();
         for (int i = 0; i < SEARCHES_MAX; i++) {
-            double[] errors = errors(charged);
+            double[] errors = errors(quotes(charged));
             for (int k = 0; k < errors.length; k++) {
                 fees.merge(rates.numberOf(charged.get(k)), errors[k], Math::max);
             }
@@ -56,13 +74,13 @@ final class Rounding {
         return Optional.empty();
     }
 
-    /** For each exchange, how much the rounding of its price may have added to the logarithm of its rate. */
-    private static double[] errors(List<Step> steps) {
+    /** For each quote, how much the rounding of its price may have added to the logarithm of a rate. */
+    private static double[] errors(List<Quote> quotes) {
         List<Digits> prices =
-                steps.stream().map(step -> Digits.of(step.quote().price())).toList();
+                quotes.stream().map(quote -> Digits.of(quote.price())).toList();
         int significant = prices.stream().mapToInt(Digits::significant).max().orElseThrow();
         int decimals = prices.stream().mapToInt(Digits::decimals).max().orElseThrow();
-        double[] errors = new double[steps.size()];
+        double[] errors = new double[quotes.size()];
         if (significant < 4
                 && 2 * prices.stream().filter(price -> price.decimals() < 3).count() > prices.size()) {
             return errors; // round numbers such as 1.1 and 1.25 come from an exercise, and are exact
@@ -70,8 +88,7 @@ final class Rounding {
         for (int i = 0; i < errors.length; i++) {
             Digits price = prices.get(i);
             int kept = Math.min(decimals, price.decimals() + significant - price.significant());
-            double share =
-                    0.5 * StrictMath.pow(10, -kept) / steps.get(i).quote().price();
+            double share = 0.5 * StrictMath.pow(10, -kept) / quotes.get(i).price();
             errors[i] = 2 * QuoteRules.FLOAT_ROUNDING - StrictMath.log1p(-share);
         }
         return errors;
