@@ -1,6 +1,7 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Range;
 import dsim.actor.Address;
 import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
@@ -14,14 +15,18 @@ record PlannedOutages(ImmutableList<Group> groups, FaultSchedule faults) {
 
     /** Whether a node has started before a time, and has not crashed by then. A restarted node may not be ready yet, so it does not count. */
     boolean isRunning(Address node, Duration at) {
-        return groups.stream().anyMatch(group -> hasStarted(group, node, at))
-                && faults.entries().stream()
-                        .noneMatch(entry -> entry.at().compareTo(at) <= 0 && crashes(entry.fault(), node));
+        for (Group group : groups) {
+            Integer number = group.numbers().get(node);
+            if (number != null) {
+                Duration start = group.start().of(number - 1);
+                return start.compareTo(at) < 0 && !crashesWithin(node, Range.closed(start, at));
+            }
+        }
+        return false;
     }
 
-    private static boolean hasStarted(Group group, Address node, Duration at) {
-        Integer number = group.numbers().get(node);
-        return number != null && group.start().of(number - 1).compareTo(at) < 0;
+    private boolean crashesWithin(Address node, Range<Duration> period) {
+        return faults.entries().stream().anyMatch(entry -> period.contains(entry.at()) && crashes(entry.fault(), node));
     }
 
     private static boolean crashes(Fault fault, Address node) {

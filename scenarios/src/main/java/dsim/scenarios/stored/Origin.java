@@ -32,15 +32,8 @@ public record Origin(
     /** The first format in which a record or recording without a hash is invalid. */
     private static final int FORMAT_ALWAYS_HASHED = 3;
 
-    private static final int CHORD_RECOVERS = 6;
-    private static final int ARBITRAGE_BEYOND_ROUNDING = 4;
-
     /** The first revision of Chord in which a removal names its key. */
     private static final int CHORD_REMOVES_BY_KEY = 5;
-
-    /** The first revisions in which the clients of the clock labs connect before they read their clocks. */
-    private static final ImmutableMap<String, Integer> CONNECTS_FIRST =
-            ImmutableMap.of("cristian", 5, "berkeley-slave", 2);
 
     /** The last revision of dsim in which no live run gave its clocks their offsets. */
     private static final int WITHOUT_LIVE_OFFSETS = 17;
@@ -117,20 +110,11 @@ public record Origin(
     /** The definition of a scenario in a file of this origin, as the current format has it. */
     public String definition(String stored) {
         String definition = DefinitionMigration.from(format, stored);
-        if (revisions.getOrDefault("chord", 0) < CHORD_RECOVERS) {
-            definition = DefinitionMigration.withParameter(definition, "chord", "recover: false");
-        }
-        if (revisions.getOrDefault("arbitrage", 0) < ARBITRAGE_BEYOND_ROUNDING) {
-            definition = DefinitionMigration.withParameter(definition, "arbitrage", "beyond-rounding: false");
-        }
+
         if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
             definition = DefinitionMigration.withSharedChordValues(definition);
         }
-        for (Map.Entry<String, Integer> since : CONNECTS_FIRST.entrySet()) {
-            if (revisions.getOrDefault(since.getKey(), 0) < since.getValue()) {
-                definition = DefinitionMigration.withParameter(definition, since.getKey(), "connect-first: false");
-            }
-        }
+        definition = DefinitionMigration.withEarlierBehaviour(definition, revisions);
         return predatesTcpTimeout() ? DefinitionMigration.withEarlierTcpTimeout(definition) : definition;
     }
 

@@ -175,11 +175,11 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     /**
-     * A newcomer asks the first node, and a node that returns asks a random node. But that node may be down, or no member yet. So every
-     * second attempt goes through the nodes in their order, because the earliest nodes are the most likely to be members.
+     * A newcomer asks the first node, and a node that returns asks a random node. But in a ring that begins empty, that node may be down
+     * or no member yet. So every second attempt goes through the nodes in their order, because the earliest nodes have joined first.
      */
     private Address contactAmong(ImmutableList<Address> others) {
-        if (config.recover() && sessions == 0 && failedJoins % 2 == 1) {
+        if (config.recover() && config.begin() == Beginning.EMPTY && sessions == 0 && failedJoins % 2 == 1) {
             return others.get(failedJoins / 2 % others.size());
         }
         return sessions == 0 && context.restoredState().isEmpty()

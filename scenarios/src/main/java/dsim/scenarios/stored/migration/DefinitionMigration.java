@@ -1,5 +1,6 @@
 package dsim.scenarios.stored.migration;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,6 +26,15 @@ public final class DefinitionMigration {
     private static final Pattern CHORD_WITHOUT_BUG = Pattern.compile(
             "(?m)^( {4}run: chord\n(?: {4}.*\n)*? {6}bits: \\d+\n(?: {6}(?!bug:).*\n)*)(?: {6}bug: none\n|(?! {6}))");
 
+    /** The parameter with which an algorithm behaves as it did before a revision. */
+    private record EarlierBehaviour(String algorithm, int revision, String parameter) {}
+
+    private static final ImmutableList<EarlierBehaviour> EARLIER_BEHAVIOURS = ImmutableList.of(
+            new EarlierBehaviour("arbitrage", 4, "beyond-rounding: false"),
+            new EarlierBehaviour("berkeley-slave", 2, "connect-first: false"),
+            new EarlierBehaviour("chord", 6, "recover: false"),
+            new EarlierBehaviour("cristian", 5, "connect-first: false"));
+
     private DefinitionMigration() {}
 
     /** The definition that means now what the stored one meant in its format. */
@@ -41,8 +51,19 @@ public final class DefinitionMigration {
         return definition;
     }
 
+    /** Switches off the corrections that are later than the revisions of a stored run. */
+    public static String withEarlierBehaviour(String stored, Map<String, Integer> revisions) {
+        String definition = stored;
+        for (EarlierBehaviour earlier : EARLIER_BEHAVIOURS) {
+            if (revisions.getOrDefault(earlier.algorithm, 0) < earlier.revision) {
+                definition = withParameter(definition, earlier.algorithm, earlier.parameter);
+            }
+        }
+        return definition;
+    }
+
     /** Adds a parameter, such as {@code reconnect: false}, to each group that runs an algorithm. */
-    public static String withParameter(String stored, String algorithm, String parameter) {
+    private static String withParameter(String stored, String algorithm, String parameter) {
         return stored.replaceAll("(?ms)^    run: " + algorithm + "$.*?^    params:$", "$0\n      " + parameter);
     }
 
