@@ -9,6 +9,10 @@ public final class LogMigration {
     /** Format 2 describes a message that was dropped while encoded by a text that differs from process to process. */
     private static final String UNREPEATABLE = "\"subject\": \"dsim.sim.MessageEncoder$Encoded@";
 
+    /** Up to release 0.10.0, format 3 describes such a message by its size. */
+    private static final Pattern ONLY_SIZE =
+            Pattern.compile("\"kind\": \"drop\".*,\"type\": \"Encoded\",\"subject\": \"[0-9]+ bytes\"");
+
     private static final Pattern NAMES = Pattern.compile(",\"(?:message|type|subject)\": \"(?:[^\"\\\\]++|\\\\.)*+\"");
 
     private LogMigration() {}
@@ -24,7 +28,8 @@ public final class LogMigration {
             return (stored, now) -> stored.equals(now)
                     || (stored.contains(UNREPEATABLE) && withoutNames(stored).equals(withoutNames(now)));
         }
-        return String::equals;
+        return (stored, now) -> stored.equals(now)
+                || (ONLY_SIZE.matcher(stored).find() && withoutNames(stored).equals(withoutNames(now)));
     }
 
     private static String withoutNames(String line) {
