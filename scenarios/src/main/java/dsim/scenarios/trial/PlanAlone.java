@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dsim.check.Trigger;
 import dsim.document.Command;
 import dsim.document.Section;
 import dsim.document.Value;
@@ -50,8 +51,7 @@ public record PlanAlone(ImmutableList<Integer> positions, ImmutableList<String> 
         List<Tree> checks = whole.list(EXPECT);
         ImmutableList<Integer> positions = IntStream.range(0, checks.size())
                 .filter(i -> !SetAside.isMarked(checks.get(i)))
-                // The end of the run is the deadline for a final state after planned faults.
-                .filter(i -> scenario.claims().get(i) instanceof ExpectationSpec.Finally
+                .filter(i -> isDueAtEnd(scenario.claims().get(i))
                         ? !planned.isEmpty()
                         : Triggers.firstInPlan(scenario.claims().get(i), scenario.faults())
                                 .isPresent())
@@ -77,6 +77,14 @@ public record PlanAlone(ImmutableList<Integer> positions, ImmutableList<String> 
                         && faults.stream()
                                 .allMatch(fault ->
                                         fault.isRandom() || fault.when().isEmpty() && !fault.mayBeIdle()));
+    }
+
+    /** Whether the end of the run is a check's only deadline. Without planned faults, such a check asks only for a recovery. */
+    private static boolean isDueAtEnd(ExpectationSpec check) {
+        return check instanceof ExpectationSpec.Finally
+                || check instanceof ExpectationSpec.Eventually eventually
+                        && eventually.after().equals(Trigger.START_OF_RUN)
+                        && eventually.within().isEmpty();
     }
 
     private static List<Tree> plannedIn(ScenarioDraft whole, Scenario scenario) {

@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -134,6 +136,45 @@ class VerdictLawsTest {
         assertEquals(Collections.nCopies(SEEDS, "fail"), column(report("sweep"), "verdict"));
         lab.write("s.yaml", whole.replace("never", "1s"));
         assertEquals(Collections.nCopies(SEEDS, "pass"), column(report("sweep"), "verdict"));
+    }
+
+    /** All ways to demand that a condition comes true. */
+    static Stream<String> formsOfAGoal() {
+        List<String> events = List.of("", ", after: start", ", after: crash", ", after: calm");
+        return Stream.concat(
+                Stream.of("finally: leader-agreed"),
+                Lists.cartesianProduct(List.of("", ", within: 20s"), events).stream()
+                        .map(keys -> "eventually: leader-agreed" + String.join("", keys)));
+    }
+
+    /** The leader crashes during the first election. Without probes, only a random restart repairs that. */
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("formsOfAGoal")
+    void noFormOfCheckLetsRandomFaultsHideAMissedGoal(String check) throws IOException, BrokenRecordException {
+        String chaos = "chaos: {kinds: [crash], nodes: [p1, p2], from: 3s, to: 20s}";
+        int hiddenByFaults = 0;
+        for (Random random : generators().subList(0, PLANS / 2)) {
+            String plan = """
+                    stop: {at: 50s}
+                    network: {latency: 5ms..20ms}
+                    nodes: {p: {run: bully, count: 5, params: {probe-every: never}}}
+                    faults: [{at: %dms, crash: p5}]
+                    expect: [{%s}]
+                    """.formatted(random.nextInt(1, 10), check);
+            List<String> alone = verdicts(plan);
+            List<String> drawn = verdicts(plan + chaos);
+            lab.write("s.yaml", plan + chaos);
+            List<String> judged = column(report("sweep"), "verdict");
+
+            for (int i = 0; i < SEEDS; i++) {
+                assertEquals(alone.get(i).equals("fail") ? "fail" : drawn.get(i), judged.get(i), plan + (i + 1));
+                hiddenByFaults += alone.get(i).equals("fail") && drawn.get(i).equals("pass") ? 1 : 0;
+            }
+            lab.write("s.yaml", plan.replace("never", "1s") + chaos);
+            assertEquals(Collections.nCopies(SEEDS, "pass"), column(report("sweep"), "verdict"), plan);
+        }
+        assertTrue(hiddenByFaults > 0, "no random fault hides a failure");
     }
 
     @Tag("proof")
