@@ -137,8 +137,16 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
 
     @Override
     public Prepared prepare(String name, List<String> overrides) {
-        Scenario scenario = reader.read(name + ".yaml", console.algorithms().scenarios(), overrides(overrides))
-                .orThrow();
+        return prepared(reader.read(name + ".yaml", console.algorithms().scenarios(), overrides(overrides))
+                .orThrow());
+    }
+
+    @Override
+    public Prepared prepareText(String yaml, List<String> overrides) {
+        return prepared(reader.scenario(FILE, yaml, overrides(overrides)));
+    }
+
+    private Prepared prepared(Scenario scenario) {
         return seed -> ImmutableMap.copyOf(Maps.transformValues(
                 completed(() -> ScenarioRun.measure(scenario.withSeed(seed), interruption)), StudyTrials::measurement));
     }

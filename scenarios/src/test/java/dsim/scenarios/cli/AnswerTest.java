@@ -286,7 +286,15 @@ class AnswerTest {
     @Test
     void saysIfOnlyASmallerOverlayPassesForAPowerLaw() {
         Shell.in(directory)
-                .run("measure", "alpha", "--rules", "preferential", "--attractiveness=-1", "--sizes", "30,500")
+                .run(
+                        "measure",
+                        "alpha",
+                        "--rules",
+                        "preferential",
+                        "--attractiveness=-1",
+                        "--sizes",
+                        "30,500",
+                        "--seeds=1..5")
                 .assertSays(ExitCode.OK, "for 30 peers", "With 500 peers and 5 seeds, the test rejects");
     }
 

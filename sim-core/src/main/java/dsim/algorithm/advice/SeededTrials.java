@@ -25,6 +25,9 @@ public interface SeededTrials {
      */
     Prepared prepare(String name, List<String> overrides);
 
+    /** Like {@link #prepare}, for the text of a scenario. */
+    Prepared prepareText(String yaml, List<String> overrides);
+
     /**
      * Like {@link dsim.algorithm.Trials#run}, but also shows how long the rest will take. For that estimate, the cheap and the expensive runs
      * must be evenly mixed.

@@ -29,11 +29,6 @@ final class AlphaAnswer {
     /** With more sizes, 80 columns have no room for the reason of a finding. */
     private static final int SIZES_BESIDE_REASON = 5;
 
-    /** Up to this size, the median needs {@link #STEADY_SEEDS} overlays to settle. */
-    private static final int SMALL_PEERS_MAX = 100;
-
-    private static final int STEADY_SEEDS = 30;
-
     /** A row of the table by size. A rule's spreads have a row below its medians, so that many sizes fit. */
     private record Row(AttachmentTheory rule, boolean isSpread) {}
 
@@ -50,10 +45,6 @@ final class AlphaAnswer {
         sentences.addAll(found.isEmpty() ? List.of(noPowerLaw(report)) : found);
         int conclusions = sentences.size();
         AlphaClaim.comparison(report).ifPresent(sentences::add);
-        if (report.sizes().last() <= SMALL_PEERS_MAX
-                && report.fits().stream().anyMatch(fit -> fit.alpha().isPresent() && fit.overlays() < STEADY_SEEDS)) {
-            sentences.add("To quote α, use " + STEADY_SEEDS + " seeds.");
-        }
         return new Answer(ImmutableList.copyOf(sentences), ImmutableList.of(table)).leadingWith(conclusions);
     }
 

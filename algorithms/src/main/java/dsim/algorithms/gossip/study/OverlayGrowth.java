@@ -2,13 +2,16 @@ package dsim.algorithms.gossip.study;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableIntArray;
-import dsim.algorithm.Trials;
+import dsim.algorithm.advice.SeededTrials;
 import dsim.algorithms.gossip.protocol.Attachment;
+import dsim.check.Measurement;
 import dsim.document.Numbers;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Lets n peers join one after the other, and returns their degrees. */
 record OverlayGrowth(Attachment rule, int n) {
@@ -19,28 +22,31 @@ record OverlayGrowth(Attachment rule, int n) {
             nodes:
               seed: {run: gossip-seed, count: 3}
               peer: {run: gossip-peer, start: {every: 100ms}, params: {messages: 0, liveness-every: never}}
+            measure: [overlay.degrees]
             """;
 
     /** Simulates seeds and peers. With a limit, seeds list a random sample of the peers. */
-    ImmutableIntArray byProtocol(Seed seed, Optional<Integer> listLimit, Trials trials) {
+    Function<Seed, ImmutableIntArray> byProtocol(Optional<Integer> listLimit, SeededTrials trials) {
         String params = "nodes.peer.params.";
         ImmutableList.Builder<String> values = ImmutableList.<String>builder()
                 .add(
-                        "seed=" + seed,
                         "nodes.peer.count=" + n,
                         params + "attach=" + new AttachmentTheory(rule).word(),
                         params + "links=" + rule.links(),
                         params + "attractiveness=" + Numbers.exact(rule.attractiveness()),
                         params + "most-links=" + rule.mostLinks());
         listLimit.ifPresent(limit -> values.add("nodes.seed.params.list-limit=" + limit));
+        SeededTrials.Prepared scenario = trials.prepareText(SCENARIO, values.build());
+        return seed -> degreesIn(Objects.requireNonNull(scenario.measure(seed).get("overlay.degrees")));
+    }
+
+    private ImmutableIntArray degreesIn(Measurement peersByDegree) {
         ImmutableIntArray.Builder degrees = ImmutableIntArray.builder(n);
-        trials.measure("overlay.degrees", SCENARIO, values.build().toArray(String[]::new))
-                .parts()
-                .forEach((degree, peers) -> {
-                    for (int i = 0; i < peers; i++) {
-                        degrees.add(Integer.parseInt(degree));
-                    }
-                });
+        peersByDegree.parts().forEach((degree, peers) -> {
+            for (int i = 0; i < peers; i++) {
+                degrees.add(Integer.parseInt(degree));
+            }
+        });
         return degrees.build();
     }
 
