@@ -101,6 +101,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Contender> underLoss() {
-        return Contender.withTimeouts(closedForms().algorithm(), "bully");
+        // The winner asks all higher nodes at once.
+        return Contender.withTimeouts(closedForms().algorithm(), "bully", live -> 1);
     }
 }

@@ -67,6 +67,6 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Contender> underLoss() {
-        return ImmutableList.of(new Contender(closedForms().algorithm(), "chang-roberts", Contender.Detection.NONE));
+        return ImmutableList.of(Contender.withoutTimeouts(closedForms().algorithm(), "chang-roberts"));
     }
 }

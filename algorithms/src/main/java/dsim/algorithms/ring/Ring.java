@@ -90,6 +90,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Contender> underLoss() {
-        return Contender.withTimeouts(closedForms().algorithm(), "ring");
+        // A lap may have to wait at every node.
+        return Contender.withTimeouts(closedForms().algorithm(), "ring", live -> live);
     }
 }

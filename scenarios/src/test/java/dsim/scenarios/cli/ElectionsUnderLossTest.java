@@ -50,7 +50,7 @@ class ElectionsUnderLossTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 7, 40})
+    @ValueSource(ints = {2, 7, 40, 256})
     void costsWhatTheFormulasSayWithoutLoss(int m) {
         JsonNode report = json("--loss 0% --seeds 1..2 --sizes " + m);
 
@@ -116,8 +116,8 @@ class ElectionsUnderLossTest {
     @CsvSource(delimiter = '|', textBlock = """
         Bully         | nodes.p.params.probe-every=never
         Bully+probes  | nodes.p.run=bully
-        ring          | nodes.p.run=ring;nodes.p.params.probe-every=never
-        ring+probes   | nodes.p.run=ring
+        ring          | nodes.p.run=ring;nodes.p.params.coordinator-within=160ms;nodes.p.params.probe-every=never
+        ring+probes   | nodes.p.run=ring;nodes.p.params.coordinator-within=160ms
         Chang–Roberts | nodes.p={run: chang-roberts, count: 8, params: {elect-on-start: false}};faults=[];expect=[]
         """)
     void equalsASweepOfTheShippedScenario(String algorithm, String values) {
@@ -150,6 +150,16 @@ class ElectionsUnderLossTest {
                 metrics.get("election.first.millis").get("median").asDouble(),
                 value(study, algorithm, "medianMillis"),
                 1e-6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 60", "12, 240"})
+    void givesTheRingTimeForItsLap(int live, int millis) {
+        JsonNode report = json("--loss 0%,100% --seeds 1 --sizes " + live);
+
+        assertTrue(report.get("next").get(0).asString().contains("coordinator-within=20ms"));
+        assertTrue(report.get("next").get(2).asString().contains("coordinator-within=" + millis + "ms"));
+        assertTrue(report.get("answer").toString().contains(" " + millis + " ms"));
     }
 
     @Test
@@ -195,8 +205,8 @@ class ElectionsUnderLossTest {
         JsonNode report = json("--loss 20% --seeds 1..60");
 
         assertEquals(100, value(report, "Bully+probes", "agreementPercent"));
-        assertTrue(
-                value(report, "Bully+probes", "timeAgreedPercentHigh") < value(report, "Bully", "timeAgreedPercent"));
+        // With a timeout of 2 s for the leader, the share would be about 30 %.
+        assertEquals(60, value(report, "Bully+probes", "timeAgreedPercent"), 3);
         assertEquals(value(report, "Bully", "messages"), value(report, "Bully", "totalMessages"));
     }
 

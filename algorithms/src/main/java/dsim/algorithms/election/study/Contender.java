@@ -1,14 +1,16 @@
 package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
+import java.util.function.IntUnaryOperator;
 
 /**
  * An algorithm with the settings in which the study under loss runs it.
  *
  * @param algorithm its name in tables
  * @param run its name in scenarios
+ * @param answersInTurn for a number of live nodes, how many answers may be awaited one after the other while a node waits for the leader
  */
-public record Contender(String algorithm, String run, Detection detection) {
+public record Contender(String algorithm, String run, Detection detection, IntUnaryOperator answersInTurn) {
 
     /** How a node finds out that another node does not answer. */
     public enum Detection {
@@ -21,9 +23,15 @@ public record Contender(String algorithm, String run, Detection detection) {
     }
 
     /** An algorithm with timeouts, without and with probes. */
-    public static ImmutableList<Contender> withTimeouts(String algorithm, String run) {
+    public static ImmutableList<Contender> withTimeouts(String algorithm, String run, IntUnaryOperator answersInTurn) {
         return ImmutableList.of(
-                new Contender(algorithm, run, Detection.TIMEOUTS), new Contender(algorithm, run, Detection.PROBES));
+                new Contender(algorithm, run, Detection.TIMEOUTS, answersInTurn),
+                new Contender(algorithm, run, Detection.PROBES, answersInTurn));
+    }
+
+    /** An algorithm that never gives up waiting. */
+    public static Contender withoutTimeouts(String algorithm, String run) {
+        return new Contender(algorithm, run, Detection.NONE, live -> 0);
     }
 
     boolean hasProbes() {

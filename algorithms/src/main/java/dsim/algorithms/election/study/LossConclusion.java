@@ -1,12 +1,11 @@
 package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.document.Numbers;
 import dsim.reports.stats.StopRule;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,10 +20,6 @@ record LossConclusion(List<LossResult> rivals) {
 
     /** One algorithm without and with probes. */
     private record Probing(LossResult without, LossResult with) {
-
-        double gain() {
-            return with.timeAgreed().mean() - without.timeAgreed().mean();
-        }
 
         /** The pause between probes is part of the sentence, because the effect and its cost depend on it. */
         String sentence() {
@@ -46,20 +41,19 @@ record LossConclusion(List<LossResult> rivals) {
         }
     }
 
-    /** The conclusion. Its first element fits two lines: it says which election agrees longest, and where probes help least. */
+    /** The conclusion, in the order of importance. Its first sentence fits one line. */
     ImmutableList<String> sentences() {
         if (runs() < StopRule.RUNS_MIN) {
             return ImmutableList.of("A conclusion needs more seeds, such as --seeds 1..100.");
         }
-        List<String> probes = probings()
-                .sorted(Comparator.comparingDouble(Probing::gain))
-                .map(Probing::sentence)
+        List<LossResult> withoutProbes = rivals.stream()
+                .filter(each -> !each.trial().contender().hasProbes())
                 .toList();
-        return ImmutableList.<String>builder()
-                .add((longest() + " " + Iterables.getFirst(probes, "")).strip())
-                .addAll(Iterables.skip(probes, 1))
-                .add(cheapest())
-                .build();
+        return ImmutableList.of(
+                "At " + rivals.get(0).trial().lossText() + " loss, " + longest(rivals),
+                probings().map(Probing::sentence).collect(Collectors.joining(" ")),
+                cheapest(),
+                "Without probes, " + longest(withoutProbes));
     }
 
     private long runs() {
@@ -75,17 +69,16 @@ record LossConclusion(List<LossResult> rivals) {
                         .map(without -> new Probing(without, with)));
     }
 
-    private String longest() {
+    private static String longest(List<LossResult> rivals) {
         List<LossResult> unbeaten = rivals.stream()
                 .filter(one ->
                         rivals.stream().noneMatch(other -> one.agreedShare().isClearlyBelow(other.agreedShare())))
                 .toList();
-        return "At " + rivals.get(0).trial().lossText() + " loss, "
-                + switch (unbeaten.size()) {
-                    case 1 -> unbeaten.get(0).name() + " agrees longest.";
-                    case 2 -> unbeaten.get(0).name() + " and " + unbeaten.get(1).name() + " agree longest.";
-                    default -> "no election clearly agrees longest.";
-                };
+        return switch (unbeaten.size()) {
+            case 1 -> unbeaten.get(0).name() + " agrees longest.";
+            case 2 -> unbeaten.get(0).name() + " and " + unbeaten.get(1).name() + " agree longest.";
+            default -> "no election clearly agrees longest.";
+        };
     }
 
     /** An election that gives up early is cheap, so only an election that is shown to be reliable can beat another. */

@@ -2,6 +2,7 @@ package dsim.algorithms.election.study;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dsim.document.Answer;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +41,9 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     /** With more rows, a screen of 24 lines has room for only two lines of the conclusion. */
     private static final int FEW_ROWS = 10;
 
-    /** With more rows, the screen has no room for the command of a failed run, which takes three lines. */
+    private static final int SENTENCES_BESIDE_TWO_LOSSES = 3;
+
+    /** With more rows, the screen has no room for the command of a failed run, which takes four lines. */
     private static final int ROWS_BESIDE_COMMAND = 5;
 
     private static final String WHOLE_RUN = LossTrial.LIMIT_SECONDS + " s";
@@ -77,14 +81,13 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         bySize.forEach(ofSize -> sections.add(messagesByKind(ofSize)));
         sections.add(
                 Facts.of("", "", new Facts.Fact("starter", "", starterWord())),
-                notes(),
+                notes(bySize),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
         if (!hasRoomForCommand()) {
             sections.add(new Hint.NextOnlyInDetails());
         }
         return new Document(
-                "Elections under loss: the " + starterWord() + " live node starts, which is Bully's "
-                        + (starter == Starter.LOWEST ? "worst" : "best") + " case",
+                "Elections under loss: the " + starterWord() + " live node starts",
                 Status.NONE,
                 "",
                 sections.build(),
@@ -113,11 +116,22 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     /** The conclusion at the highest loss. */
     private Stream<String> shortConclusion(List<LossResult> ofSize, boolean namesSize) {
-        List<String> sentences = Lists.reverse(conclusionsByLoss(ofSize)).get(0);
-        if (namesSize) {
-            return Stream.of(nodes(ofSize) + ": " + String.join(" ", sentences));
-        }
-        return sentences.stream().limit(results.size() > FEW_ROWS ? 1 : sentences.size());
+        List<String> all = Lists.reverse(conclusionsByLoss(ofSize)).get(0);
+        int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
+        List<String> sentences =
+                Lists.newArrayList(namesSize || hasRoomForCommand() ? all : Iterables.limit(all, room));
+        sentences.add("This depends on timeouts: " + timeouts(ofSize));
+        return namesSize ? Stream.of(nodes(ofSize) + ": " + String.join(" ", sentences)) : sentences.stream();
+    }
+
+    private static String timeouts(List<LossResult> ofSize) {
+        return ofSize.stream()
+                .map(LossResult::trial)
+                .filter(trial -> trial.contender().detection() == Contender.Detection.TIMEOUTS)
+                .map(trial ->
+                        trial.coordinatorMillis() + " ms (" + trial.contender().name() + ")")
+                .distinct()
+                .collect(Collectors.joining(", ", "answer " + LossTrial.ANSWER_MILLIS + " ms, leader ", "."));
     }
 
     private String starterWord() {
@@ -326,17 +340,19 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                         value.andThen(each -> Value.of(each.high(), 3)));
     }
 
-    private static Paragraphs notes() {
+    private static Paragraphs notes(Collection<List<LossResult>> bySize) {
         return new Paragraphs(
                 "notes",
                 "Notes",
                 ImmutableList.of(
                         "The leader has crashed. All algorithms get the same live nodes, starter and seeds. Chang–Roberts cannot skip a node, so its ring is already closed without the crashed leader.",
-                        "A message takes " + LossTrial.LATENCY_MILLIS + " ms. Bully and ring wait "
-                                + LossTrial.ANSWER_MILLIS + " ms for an answer, and repeat an election after "
-                                + LossTrial.REPEAT_SECONDS
-                                + " s without a result. With probes, a node checks its leader after each pause of "
+                        "A message takes " + LossTrial.LATENCY_MILLIS
+                                + " ms. A node repeats its election if no leader is announced in twice the time that the awaited answers may take. On a ring, that time grows with the number of nodes. With probes, a node checks its leader after each pause of "
                                 + LossTrial.PROBE_SECONDS + " s, and starts an election if no answer arrives.",
+                        bySize.stream()
+                                .map(ofSize -> "Timeouts for " + nodes(ofSize) + ": " + timeouts(ofSize))
+                                .collect(Collectors.joining(" ")),
+                        "The lowest starter costs Bully the most messages. But it also makes agreement more likely, because every node then takes part, and notices a lost announcement.",
                         "The conclusions hold for these times. To try others, sweep the scenario " + LossTrial.SCENARIO
                                 + ".",
                         "The first agreement is reached when all live nodes follow the same live leader and no message is on its way. The run then goes on until "

@@ -29,7 +29,6 @@ record LossTrial(Contender contender, int live, double loss, Starter starter) {
     static final int LATENCY_MILLIS = 1;
     static final int ANSWER_MILLIS = 10;
     static final int PROBE_SECONDS = 1;
-    static final int REPEAT_SECONDS = 2;
     static final int LIMIT_SECONDS = 30;
 
     /** Up to this size, an election without loss ends before the first probe, so that it costs what its formula says. */
@@ -62,7 +61,15 @@ record LossTrial(Contender contender, int live, double loss, Starter starter) {
         /** The arguments of dsim that repeat this run, with a check that fails if the nodes do not agree at its end. */
         String[] arguments() {
             return Stream.concat(
-                            Stream.of("run", SCENARIO, "--seed", seed.toString()),
+                            Stream.of(
+                                    "run",
+                                    SCENARIO,
+                                    "--seed",
+                                    seed.toString(),
+                                    "--loss",
+                                    trial.lossValue(),
+                                    "--nodes",
+                                    Integer.toString(trial.nodes())),
                             trial.overrides("[{finally: leader-agreed}]").stream()
                                     .flatMap(value -> Stream.of("--set", value)))
                     .toArray(String[]::new);
@@ -71,7 +78,12 @@ record LossTrial(Contender contender, int live, double loss, Starter starter) {
 
     /** Reads the scenario without its check, since a failed election is a result here. The function runs it with a seed. */
     Function<Seed, Run> prepare(SeededTrials trials) {
-        SeededTrials.Prepared scenario = trials.prepare(SCENARIO, overrides("[]"));
+        SeededTrials.Prepared scenario = trials.prepare(
+                SCENARIO,
+                ImmutableList.<String>builder()
+                        .add("network.loss=" + lossValue(), "nodes.p.count=" + nodes())
+                        .addAll(overrides("[]"))
+                        .build());
         return seed -> run(seed, scenario.measure(seed));
     }
 
@@ -93,20 +105,35 @@ record LossTrial(Contender contender, int live, double loss, Starter starter) {
         return Objects.requireNonNull(metrics.get(name), name).value().orElseThrow();
     }
 
+    /** The live nodes, and the crashed leader if the algorithm can cope with it. */
+    private int nodes() {
+        return contender.detection() == Contender.Detection.NONE ? live : live + 1;
+    }
+
+    private String lossValue() {
+        return percent().toPlainString() + "%";
+    }
+
+    /** The changes of the scenario, apart from its loss and its size. */
     private ImmutableList<String> overrides(String checks) {
         ImmutableList.Builder<String> values = ImmutableList.builder();
-        values.add("network.loss=" + percent().toPlainString() + "%", "nodes.p.run=" + contender.run());
+        String timeout = "nodes.p.params.coordinator-within=" + coordinatorMillis() + "ms";
+        values.add("nodes.p.run=" + contender.run());
         values.addAll(
                 switch (contender.detection()) {
-                    case NONE ->
-                        List.of("nodes.p.count=" + live, "nodes.p.params={elect-on-start: false}", "faults=[]");
-                    case TIMEOUTS -> List.of("nodes.p.count=" + (live + 1), "nodes.p.params.probe-every=never");
-                    case PROBES -> List.of("nodes.p.count=" + (live + 1));
+                    case NONE -> List.of("nodes.p.params={elect-on-start: false}", "faults=[]");
+                    case TIMEOUTS -> List.of(timeout, "nodes.p.params.probe-every=never");
+                    case PROBES -> List.of(timeout);
                 });
         if (starter == Starter.HIGHEST) {
             values.add("workload[0].node=p" + live);
         }
         return values.add("expect=" + checks).build();
+    }
+
+    /** How long a node waits for the new leader: twice as long as the awaited answers may take, as in Bully's defaults. */
+    int coordinatorMillis() {
+        return 2 * ANSWER_MILLIS * contender.answersInTurn().applyAsInt(live);
     }
 
     /** The loss in percent, without the rounding errors of a multiplication. */
