@@ -8,10 +8,21 @@ public final class LimitReachedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final long timeNanos;
+    private final boolean isOfTotalEvents;
 
     LimitReachedException(String message, long timeNanos) {
+        this(message, timeNanos, false);
+    }
+
+    LimitReachedException(String message, long timeNanos, boolean isOfTotalEvents) {
         super(message);
         this.timeNanos = timeNanos;
+        this.isOfTotalEvents = isOfTotalEvents;
+    }
+
+    /** Whether the limit is {@link Limits#events}, which a correct but large run may reach too. Internal: may change in any release. */
+    public boolean isOfTotalEvents() {
+        return isOfTotalEvents;
     }
 
     /** Returns the time at which the limit was reached, in virtual time since the run began. */

@@ -84,7 +84,9 @@ final class Scheduler {
         }
         if (++events > limits.events()) {
             throw new LimitReachedException(
-                    "stopped after " + limits.events() + " scheduled events (limit max-events); seed " + seed, now);
+                    "stopped after " + limits.events() + " scheduled events (limit max-events); seed " + seed,
+                    now,
+                    true);
         }
         if (++eventsNow > limits.eventsPerInstant()) {
             throw new LimitReachedException(

@@ -38,6 +38,7 @@ import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventFile;
+import dsim.scenarios.run.EventLimit;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunPlan;
@@ -205,11 +206,18 @@ final class RunCommand implements Callable<Integer> {
             files.write(Untested.of(reading)
                     .addTo(report(result, timeline, warnings)
                             .diagram(recorder.map(recorded ->
-                                    recorded.diagram(result, again -> ScenarioRun.of(scenario, again, interruption))))
+                                    recorded.diagram(result, again -> repeat(scenario, again, interruption))))
                             .next(console.call().with(again()))
                             .document()));
         }
         return interruption.isWanted() ? ExitCode.INTERRUPTED : kept.failure().orElseGet(() -> exitCode(result));
+    }
+
+    private void repeat(Scenario scenario, TraceSink recorder, Interruption interruption) {
+        try (Progress progress = new Progress(console)) {
+            progress.onRepetition();
+            ScenarioRun.of(scenario, recorder, interruption, progress);
+        }
     }
 
     /** Only a run shows that a part under {@code measure} is misspelt. A failure comes first, because it may be why the part is missing. */
@@ -258,6 +266,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
     private void print(RunReport report, Kept kept, RunResult result, Untested untested) {
+        EventLimit.remedy(result).ifPresent(higher -> report.next(console.call().with(withLimit(higher))));
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
@@ -275,6 +284,12 @@ final class RunCommand implements Callable<Integer> {
             console.out().flush();
             console.report("the record is " + kept.says());
         }
+    }
+
+    /** The arguments of this run with another override of the limit of events. */
+    private ImmutableList<String> withLimit(String override) {
+        List<String> words = Lists.transform(again(), word -> word.startsWith(EventLimit.PATH + "=") ? override : word);
+        return words.contains(override) ? ImmutableList.copyOf(words) : again("--set", override);
     }
 
     /** The arguments that reproduce the run. */

@@ -126,6 +126,9 @@ public final class FailureStory {
     }
 
     private static Answer shortForm(RunResult result, Verdict failure, Trail trail) {
+        if (EventLimit.isReportedBy(failure)) {
+            return EventLimit.answer(result, failure).showing(Facts.of(TRAIL, ""));
+        }
         // If the check quotes a single operation, its own explanation is short, and may contain advice.
         String reason = failure.quoted().size() < 2
                 ? RunReport.explanation(failure)

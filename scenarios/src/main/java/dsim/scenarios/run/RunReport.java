@@ -285,7 +285,10 @@ public final class RunReport {
 
         return unreachable.orElseGet(() -> switch (result.outcome()) {
             case PASS -> all == 0 ? "there are no checks" : passed(all);
-            case FAIL -> failed + " of " + Numbers.counted(all, "check") + " failed";
+            case FAIL ->
+                EventLimit.remedy(result).isPresent()
+                        ? "the run has reached the limit of events"
+                        : failed + " of " + Numbers.counted(all, "check") + " failed";
             default -> vacuity();
         });
     }

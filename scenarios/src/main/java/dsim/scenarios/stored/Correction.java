@@ -13,6 +13,7 @@ import dsim.network.TcpModel;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Language;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.sim.Encoding;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,11 @@ public record Correction(String owner, Revision revision) {
             FAULTS_OF_ANSWERS,
             ACTORS_ON_SOCKETS,
             ENCODED_DROPS,
-            LOST_AFTER_GAP);
+            LOST_AFTER_GAP,
+            new Revision(
+                    24,
+                    "a run that reaches the limit of events leaves its final checks untested",
+                    ImmutableSet.of(ScenarioRun.WITHIN_LIMITS)));
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {

@@ -10,6 +10,7 @@ import dsim.document.Value;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -153,8 +154,13 @@ public record Results(ImmutableMap<Key, Object> values) {
                         || values.keySet().stream()
                                 .filter(Key::isOutcomeOfCheck)
                                 .anyMatch(correction::explains));
+        // A corrected limit concerns all checks of a run that has reached a limit.
+        Key limit = new Key(CHECKS, ScenarioRun.WITHIN_LIMITS, HOLDS);
+        boolean hasOtherEnd = values.containsKey(limit) && correction.explains(limit);
         return changedIn(later).stream()
-                .filter(key -> correction.explains(key) || hasOtherEvidence && key.equals(verdict))
+                .filter(key -> correction.explains(key)
+                        || hasOtherEnd && key.field().equals(CHECKS)
+                        || hasOtherEvidence && key.equals(verdict))
                 .collect(ImmutableList.toImmutableList());
     }
 

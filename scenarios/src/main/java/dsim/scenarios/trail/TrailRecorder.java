@@ -11,6 +11,7 @@ import dsim.sim.socket.ConnectionSink;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
+import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,13 @@ public final class TrailRecorder implements ConnectionSink {
     private long untilNanos = Long.MAX_VALUE;
     private long lastIndex;
     private long count;
+
+    /** A listener of a run that also gets the events of its repetition, for example to show the progress. */
+    public interface Follower extends TraceSink {
+
+        /** Announces that the run begins again. */
+        default void onRepetition() {}
+    }
 
     /**
      * Creates the recorder of a run.

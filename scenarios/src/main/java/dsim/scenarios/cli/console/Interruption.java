@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.concurrent.CountDownLatch;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Handles Ctrl-C gracefully: the run stops at its next event, and the process exits after the results are printed. Active until
  * closed.
  */
-public final class Interruption implements StepListener, AutoCloseable {
+public final class Interruption implements StepListener, TrailRecorder.Follower, AutoCloseable {
 
     private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Kind.START, Kind.DELIVER, Kind.TIMER);
 

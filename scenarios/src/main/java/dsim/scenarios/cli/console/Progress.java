@@ -2,19 +2,20 @@ package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.run.RunReport;
+import dsim.scenarios.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Locale;
 
 /** Shows the virtual time and the event count of a long run, if standard error is a terminal. */
-public final class Progress implements TraceSink, AutoCloseable {
+public final class Progress implements TrailRecorder.Follower, AutoCloseable {
 
     /** Number of events between two reads of the clock. */
     private static final long EVENTS = 1 << 14;
 
     private final Console console;
     private final StatusLine line;
+    private String stage = "";
 
     public Progress(Console console) {
         this.console = console;
@@ -29,9 +30,18 @@ public final class Progress implements TraceSink, AutoCloseable {
     @Override
     public void on(TraceEvent event) {
         if (console.isWatched() && event.index() % EVENTS == 0 && line.isDue()) {
-            line.show(String.format(
-                    Locale.ROOT, "%s of virtual time, %,d events", RunReport.time(event.timeNanos()), event.index()));
+            line.show(stage
+                    + String.format(
+                            Locale.ROOT,
+                            "%s of virtual time, %,d events",
+                            RunReport.time(event.timeNanos()),
+                            event.index()));
         }
+    }
+
+    @Override
+    public void onRepetition() {
+        stage = "again, for the report: ";
     }
 
     /** Clears the line. */

@@ -1,0 +1,85 @@
+package dsim.scenarios.run;
+
+import com.google.common.math.LongMath;
+import dsim.check.Judged;
+import dsim.check.Verdict;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Stop;
+import dsim.sim.LimitReachedException;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges a run that {@code stop.max-events} has cut short. The run fails, because it may be an endless loop. But it has no final state,
+ * so no check may blame the algorithm for what had not happened yet.
+ *
+ * <p>Internal: may change in any release.
+ */
+public final class EventLimit {
+
+    /** The path of the limit in a scenario. */
+    public static final String PATH = "stop.max-events";
+
+    private static final int RAISE = 10;
+
+    private EventLimit() {}
+
+    /** The end of the run. Unlike the verdicts of other limits, its verdict has counted something: the events. */
+    static Abort abort(Stop stop, LimitReachedException limit) {
+        Verdict verdict = Verdict.of(
+                ScenarioRun.WITHIN_LIMITS,
+                false,
+                new Judged(stop.maxEvents(), "event"),
+                limit.at().toNanos(),
+                String.valueOf(limit.getMessage()));
+        return new Abort(verdict.advising("To raise this limit, add --set " + raised(stop)), Optional.empty());
+    }
+
+    static boolean isReportedBy(Verdict verdict) {
+        return verdict.name().equals(ScenarioRun.WITHIN_LIMITS)
+                && verdict.judged().isPresent();
+    }
+
+    /** The override that raises the limit, if a run has reached it before any check failed. */
+    public static Optional<String> remedy(RunResult result) {
+        return FailureStory.firstFailure(result)
+                .filter(EventLimit::isReportedBy)
+                .map(any -> raised(result.scenario().stop()));
+    }
+
+    private static String raised(Stop stop) {
+        return PATH + "=" + LongMath.saturatedMultiply(stop.maxEvents(), RAISE);
+    }
+
+    /** The verdict of a check in a run that was cut short. It is vacuous if the end of the run has decided it. */
+    static Verdict reviewed(ExpectationSpec check, Verdict verdict, long endNanos) {
+        boolean isFinal = check instanceof ExpectationSpec.Finally || check instanceof ExpectationSpec.AtEnd;
+        boolean waits = check instanceof ExpectationSpec.Eventually || check instanceof ExpectationSpec.Sometimes;
+        return isFinal || waits && !verdict.holds() && verdict.atNanos() >= endNanos
+                ? new Verdict(
+                        verdict.name(),
+                        true,
+                        0,
+                        endNanos,
+                        TraceEvent.noNode(),
+                        "the limit of events has cut the run short",
+                        Optional.empty())
+                : verdict;
+    }
+
+    /** The beginning of the answer. */
+    static Answer answer(RunResult result, Verdict limit) {
+        List<String> untested = result.verdicts().stream()
+                .filter(Verdict::isVacuous)
+                .map(each -> "'" + each.name() + "'")
+                .toList();
+        Answer answer = Answer.of(
+                "dsim has cut this run short at " + RunReport.time(limit.atNanos()) + ", at its limit of "
+                        + Numbers.counted(result.scenario().stop().maxEvents(), "event") + ". " + limit.advice() + ".",
+                untested.isEmpty() ? "" : "So these checks were not tested: " + String.join(", ", untested) + ".");
+        return answer.leadingWith(answer.sentences().size());
+    }
+}

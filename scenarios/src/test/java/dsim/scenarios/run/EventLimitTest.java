@@ -1,0 +1,63 @@
+package dsim.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.document.Status;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+
+/** Nine nodes elect a leader. Their first 20 events end at 10 ms, long before the timeout for the crashed node. */
+class EventLimitTest {
+
+    private static final String ELECTION = """
+            stop: {at: 3s, max-events: 20}
+            network: {latency: 10ms}
+            nodes: {p: {run: bully, count: 9, params: {initial-leader: highest, probe-every: never}}}
+            faults: [{at: 1us, crash: p9}]
+            workload: [{at: 2us, do: elect, node: p1}]
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            finally: leader-agreed                               | VACUOUS
+            finally: at-most-one-leader                          | VACUOUS
+            eventually: leader-agreed, after: crash              | VACUOUS
+            eventually: leader-agreed, after: crash, within: 2s  | VACUOUS
+            sometimes: two-leaders                               | VACUOUS
+            at: end, metric: messages.sent, min: 72              | VACUOUS
+            at: end, metric: messages.sent, max: 71              | VACUOUS
+            eventually: leader-agreed, after: crash, within: 1ms | FAIL
+            always: leader-agreed                                | FAIL
+            sometimes: leader-agreed                             | PASS
+            """)
+    void onlyWhatWasDecidedBeforeTheLimitCounts(String check, Status expected) {
+        RunResult run = ScenarioRun.of(Scenario.parse(ELECTION + "expect: [{" + check + "}]"));
+
+        assertEquals(expected, Claim.outcome(run.verdicts().subList(0, 1), false));
+        assertEquals(Status.FAIL, run.outcome());
+        assertEquals(
+                run.verdicts().get(expected == Status.FAIL ? 0 : 1),
+                FailureStory.firstFailure(run).orElseThrow());
+    }
+
+    @Test
+    void theSuggestedCommandFinishesTheRun(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), ELECTION + "expect: [{finally: leader-agreed}]");
+        Shell shell = Shell.in(directory);
+
+        Shell.Said cut = shell.run("run", "s.yaml", "--set", "stop.max-events=30", "--json");
+
+        String next = new ObjectMapper().readTree(cut.out()).get("next").get(0).asString();
+        assertEquals(1, cut.exitCode());
+        assertEquals("dsim run s.yaml --set stop.max-events=300", next);
+        shell.run(next.replace("dsim ", "").split(" ", -1)).assertSays(0);
+    }
+}
