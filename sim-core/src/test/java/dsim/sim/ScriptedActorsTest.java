@@ -46,9 +46,10 @@ class ScriptedActorsTest {
         Map<String, Integer> firstSeeds = new TreeMap<>();
         int arrivals = 0;
         for (int seed = from; seed < to; seed++) {
-            ScriptLaws laws = run(seed, usesSockets);
+            boolean losesPackets = seed % 4 != 0;
+            ScriptLaws laws = run(seed, usesSockets, losesPackets);
             arrivals += laws.arrivals().size();
-            for (String law : laws.brokenInSimulator()) {
+            for (String law : laws.brokenInSimulator(losesPackets)) {
                 firstSeeds.putIfAbsent(law, seed);
             }
         }
@@ -56,11 +57,11 @@ class ScriptedActorsTest {
         assertTrue(arrivals > 5 * (to - from), arrivals + " arrivals");
     }
 
-    private static ScriptLaws run(int seed, boolean usesSockets) {
+    private static ScriptLaws run(int seed, boolean usesSockets, boolean losesPackets) {
         ActorScript script = ActorScript.of(seed, /* hasRaces= */ true);
         ScriptLaws laws = new ScriptLaws(script);
         SimulatedStage stage = new SimulatedStage(Seed.of(seed), usesSockets);
-        disturb(stage, new SplittableRandom(~seed));
+        disturb(stage, new SplittableRandom(~seed), losesPackets);
         stage.plan().sink(new TraceSink() {
             @Override
             public void on(TraceEvent event) {}
@@ -74,10 +75,10 @@ class ScriptedActorsTest {
         return laws;
     }
 
-    private static void disturb(SimulatedStage stage, SplittableRandom random) {
+    private static void disturb(SimulatedStage stage, SplittableRandom random, boolean losesPackets) {
         stage.setLink(
                 Link.of(Latency.uniform(Duration.ofNanos(1000), Duration.ofMillis(random.nextBoolean() ? 3 : 400)))
-                        .withLoss(random.nextBoolean() ? Loss.none() : Loss.independent(0.2)));
+                        .withLoss(random.nextBoolean() || !losesPackets ? Loss.none() : Loss.independent(0.2)));
         stage.plan()
                 .tcp(ActorScript.pick(random, List.of(TcpModel.values())))
                 .encoding(ActorScript.pick(random, List.of(Encoding.values())))
@@ -85,7 +86,7 @@ class ScriptedActorsTest {
         if (random.nextInt(3) == 0) {
             stage.startLate(ActorScript.pick(random, ActorScript.NODES), Duration.ofMillis(random.nextInt(4000)));
         }
-        if (random.nextInt(3) == 0) {
+        if (random.nextInt(3) == 0 && losesPackets) {
             stage.inject(
                     Duration.ofMillis(random.nextInt(4000)),
                     Optional.of(Duration.ofSeconds(5)),

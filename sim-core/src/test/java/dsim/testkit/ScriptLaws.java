@@ -34,7 +34,7 @@ public final class ScriptLaws {
         private int sends;
         private int drops;
 
-        /** Whether it has met a closed connection. As in real TCP, a fault can keep that news from the sender. */
+        /** Whether it has met a closed connection or a crashed node. Only the network can bring that news to the sender. */
         private boolean wasTooLate;
 
         Journey(String to, Session sender) {
@@ -75,7 +75,8 @@ public final class ScriptLaws {
         if (drop.subject() instanceof Letter letter) {
             Journey journey = Objects.requireNonNull(journeys.get(letter));
             journey.drops++;
-            journey.wasTooLate = drop.reason().equals(DropReason.CLOSED.toString());
+            journey.wasTooLate = drop.reason().equals(DropReason.CLOSED.toString())
+                    || drop.reason().equals(DropReason.DOWN.toString());
         } else {
             hasAnonymousDrop |= !drop.isRefusedAction();
         }
@@ -132,14 +133,14 @@ public final class ScriptLaws {
     }
 
     /** Also applies the laws of a simulator, which knows what has become of each message. */
-    public Set<String> brokenInSimulator() {
+    public Set<String> brokenInSimulator(boolean losesPackets) {
         require(!hasAnonymousDrop, "a drop does not name its message");
         for (Journey each : journeys.values()) {
             int fates = each.drops + (each.receiver == null ? 0 : 1);
             require(fates > 0, "a message vanishes");
             require(fates < 2, "a message has two fates");
             require(
-                    !isStream || each.drops == 0 || each.wasTooLate || each.sender.isOver,
+                    !isStream || each.drops == 0 || (each.wasTooLate && losesPackets) || each.sender.isOver,
                     "a sender is not told of a loss");
         }
         return broken();
