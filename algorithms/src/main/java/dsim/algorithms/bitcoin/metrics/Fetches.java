@@ -72,7 +72,7 @@ public final class Fetches implements Condition {
     @Override
     public String explanation() {
         Map<Address, String> relevant = holds() ? news : Maps.filterKeys(news, client -> !served.contains(client));
-        return Iterables.getLast(relevant.values(), "no client has started");
+        return relevant.isEmpty() ? "no client has started" : Iterables.getLast(relevant.values());
     }
 
     /** The longest time from a client's start until it first has its block, in seconds. */
