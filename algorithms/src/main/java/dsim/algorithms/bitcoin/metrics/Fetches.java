@@ -1,6 +1,5 @@
 package dsim.algorithms.bitcoin.metrics;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
@@ -72,7 +71,7 @@ public final class Fetches implements Condition {
     @Override
     public String explanation() {
         Map<Address, String> relevant = holds() ? news : Maps.filterKeys(news, client -> !served.contains(client));
-        return relevant.isEmpty() ? "no client has started" : Iterables.getLast(relevant.values());
+        return relevant.values().stream().reduce("no client has started", (earlier, later) -> later);
     }
 
     /** The longest time from a client's start until it first has its block, in seconds. */
