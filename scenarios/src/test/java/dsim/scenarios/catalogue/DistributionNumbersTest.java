@@ -139,6 +139,20 @@ class DistributionNumbersTest {
         assertEquals(2 - exitCode, run.number("/clients/1/complete"));
     }
 
+    /** The seed starts later, so it is the seed that opens the connection. */
+    @Test
+    void aLiveSeedIsCreditedWithItsUpload() throws IOException {
+        Files.writeString(directory.resolve("live.yaml"), """
+                stop: {at: 10min}
+                nodes:
+                  tracker: {run: torrent-tracker}
+                  peer: {run: torrent-peer, start: 10ms, params: {size: 100kB}}
+                  seed: {run: torrent-peer, start: 500ms, params: {seed: true, size: 100kB}}
+                """);
+
+        assertEquals(0.1, liveUntilComplete().number("/peers/1/sent"), 1e-9);
+    }
+
     /** A piece is larger than any block of BitTorrent. Reads and writes of the storage are no messages. */
     @Test
     void theServerSendsTheSameMessagesOnRealSockets() throws IOException {
@@ -149,15 +163,18 @@ class DistributionNumbersTest {
                   client: {run: file-transfer, params: *file}
                 expect: [{finally: clients-complete}]
                 """);
+        PrintedRun run = liveUntilComplete();
+
+        assertEquals(Map.of("Request", 2, "Piece", 2), run.messages());
+        assertEquals(4, run.metric("messages.delivered"));
+        assertEquals(List.of("server | 1", "client | 1"), run.rows("/clients", "group", "complete"));
+        assertEquals(3, run.number("/clients/0/sent"));
+    }
+
+    private PrintedRun liveUntilComplete() {
         try (Running live = Shell.in(directory).start("live", "run", "live.yaml", "--record", "live.rec", "--json")) {
             live.records(directory.resolve("live.rec"), "observes Completed");
-            PrintedRun run =
-                    new PrintedRun(JsonMapper.shared().readTree(live.stop().out()));
-
-            assertEquals(Map.of("Request", 2, "Piece", 2), run.messages());
-            assertEquals(4, run.metric("messages.delivered"));
-            assertEquals(List.of("server | 1", "client | 1"), run.rows("/clients", "group", "complete"));
-            assertEquals(3, run.number("/clients/0/sent"));
+            return new PrintedRun(JsonMapper.shared().readTree(live.stop().out()));
         }
     }
 }

@@ -2,6 +2,8 @@ package dsim.algorithms.torrent.metrics;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
@@ -9,6 +11,7 @@ import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,6 +67,11 @@ public final class Downloads implements TraceSink {
     /** The running nodes that still download. */
     private final Set<Address> unfinished = new LinkedHashSet<>();
 
+    private final Map<ByteString, Address> nodesByPeerId = new HashMap<>();
+
+    /** The node behind each connection that a live peer has accepted. The address of such a connection does not name its node. */
+    private final Map<Address, Address> callers = new HashMap<>();
+
     private long lastCompletedAt;
 
     @Override
@@ -71,12 +79,26 @@ public final class Downloads implements TraceSink {
         if (event.kind() == TraceEvent.Kind.CRASH) {
             unfinished.remove(event.node());
         } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Piece piece) {
-            Member member = members.get(event.peer().host());
+            Member member =
+                    members.get(callers.getOrDefault(event.peer(), event.peer()).host());
             if (member != null) {
                 member.sent += piece.block().length();
             }
+        } else if (event.subject() instanceof Handshake handshake) {
+            onHandshake(event, handshake.peerId());
         } else if (event.kind() == TraceEvent.Kind.OBSERVATION) {
             observe(event);
+        }
+    }
+
+    private void onHandshake(TraceEvent event, ByteString peerId) {
+        Address sender = nodesByPeerId.get(peerId);
+        if (event.kind() == TraceEvent.Kind.SEND) {
+            nodesByPeerId.put(peerId, event.node());
+        } else if (event.kind() == TraceEvent.Kind.DELIVER
+                && sender != null
+                && !members.containsKey(event.peer().host())) {
+            callers.put(event.peer(), sender);
         }
     }
 
