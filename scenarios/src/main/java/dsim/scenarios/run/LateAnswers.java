@@ -32,6 +32,9 @@ final class LateAnswers implements TraceSink {
     /** Only the beginning of a long run is examined, which bounds the time and the memory. */
     private static final long EVENTS_MAX = 100_000;
 
+    /** A step that asks n nodes, with a timer for each, would cause n² examinations of requests. */
+    private static final long EXAMINATIONS_MAX = 100_000;
+
     private static final int NAMED_MAX = 2;
     private static final ImmutableSet<String> CUTTING =
             ImmutableSet.of(FaultKind.CUT.toString(), FaultKind.PARTITION.toString());
@@ -85,6 +88,8 @@ final class LateAnswers implements TraceSink {
 
     /** The number of cuts in force. TCP holds messages back during a cut, which is not the fault of a timeout. */
     private int cuts;
+
+    private long examinations;
 
     LateAnswers(Scenario scenario) {
         for (Group group : scenario.groups()) {
@@ -169,9 +174,10 @@ final class LateAnswers implements TraceSink {
         Wait wait = waits.remove(new TimerOfNode(node, event.subject()));
         beginStep(wait == null ? null : wait.received());
         List<Timeout> parameters = timeouts.get(node);
-        if (wait == null || parameters == null || cuts > 0) {
+        if (wait == null || parameters == null || cuts > 0 || examinations > EXAMINATIONS_MAX) {
             return;
         }
+        examinations += wait.requests().size();
         long nanos = event.timeNanos() - wait.sinceNanos();
         for (Sent request : wait.requests()) {
             Sent late = request.isOnItsWay ? request : request.answer;
