@@ -58,7 +58,7 @@ public final class EventLimit {
     static Verdict reviewed(ExpectationSpec check, Verdict verdict, long endNanos) {
         boolean isFinal = check instanceof ExpectationSpec.Finally || check instanceof ExpectationSpec.AtEnd;
         boolean waits = check instanceof ExpectationSpec.Eventually || check instanceof ExpectationSpec.Sometimes;
-        return isFinal || waits && !verdict.holds() && verdict.atNanos() >= endNanos
+        return isFinal || verdict.isVacuous() || waits && !verdict.holds() && verdict.atNanos() >= endNanos
                 ? new Verdict(
                         verdict.name(),
                         true,
@@ -79,7 +79,7 @@ public final class EventLimit {
         Answer answer = Answer.of(
                 "dsim has cut this run short at " + RunReport.time(limit.atNanos()) + ", at its limit of "
                         + Numbers.counted(result.scenario().stop().maxEvents(), "event") + ". " + limit.advice() + ".",
-                untested.isEmpty() ? "" : "So these checks were not tested: " + String.join(", ", untested) + ".");
+                untested.isEmpty() ? "" : "Not tested because of the limit: " + String.join(", ", untested) + ".");
         return answer.leadingWith(answer.sentences().size());
     }
 }

@@ -98,7 +98,8 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
     static ImmutableList<String> explanation(Scenario scenario, RunSummary run) {
         boolean isShort = !scenario.hasPrograms()
                 && run.events() <= REPEATED_EVENTS_MAX
-                && run.failed().stream().noneMatch(failure -> failure.check().equals(ScenarioRun.NOT_STOPPED));
+                && !hasFailed(run, ScenarioRun.NOT_STOPPED)
+                && !hasFailed(run, ScenarioRun.WITHIN_LIMITS);
         return run.outcome() == Status.FAIL && isShort
                 ? sentencesOfAlgorithms(ScenarioRun.of(scenario.withSeed(run.seed())))
                 : ImmutableList.of();
@@ -110,6 +111,22 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                         .filter(section -> !story.contains(section))
                         .toList())
                 .sentences();
+    }
+
+    /** Warns that a limit has ended some runs, whose numbers therefore distort the means; empty if no run has reached a limit. */
+    static Answer cutShort(List<Run> runs) {
+        long count = runs.stream()
+                .filter(run -> hasFailed(run.summary(), ScenarioRun.WITHIN_LIMITS))
+                .count();
+        return count == 0
+                ? Answer.of()
+                : Answer.of("A limit has cut " + Numbers.grouped(count) + " of " + Numbers.counted(runs.size(), "run")
+                                + " short, so the numbers are incomplete.")
+                        .leadingWith(1);
+    }
+
+    private static boolean hasFailed(RunSummary run, String check) {
+        return run.failed().stream().anyMatch(failure -> failure.check().equals(check));
     }
 
     /** How many runs have not tested a check, as a sentence; empty if all have. Such a sweep may still exit with 0. */

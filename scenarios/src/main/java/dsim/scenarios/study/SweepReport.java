@@ -271,7 +271,7 @@ public final class SweepReport {
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS
                 ? SweepFailures.warnings(judged).map(answer::showing).orElse(answer)
-                : failures.withFirst(answer, judged);
+                : Answer.in(List.of(SweepFailures.cutShort(runs()), failures.withFirst(answer, judged)));
     }
 
     /** Names the first point at which random faults have left too few runs with evidence; empty if there is none. */

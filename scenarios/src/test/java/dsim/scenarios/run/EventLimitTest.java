@@ -1,6 +1,7 @@
 package dsim.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
@@ -46,6 +47,27 @@ class EventLimitTest {
         assertEquals(
                 run.verdicts().get(expected == Status.FAIL ? 0 : 1),
                 FailureStory.firstFailure(run).orElseThrow());
+    }
+
+    @Test
+    void aFaultThatWasStillToComeIsNotCalledMissing() {
+        RunResult run = ScenarioRun.of(Scenario.parse(ELECTION.replace("crash: p9", "for: 2s, crash: p9")
+                + "expect: [{finally: leader-agreed}, {eventually: leader-agreed, after: restart}]"));
+
+        assertEquals(
+                RunReport.explanation(run.verdicts().get(0)),
+                RunReport.explanation(run.verdicts().get(1)));
+    }
+
+    @Test
+    void aSweepBeginsWithTheNumberOfItsUnfinishedRuns(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), ELECTION + "expect: [{finally: leader-agreed}]");
+
+        Shell.Said sweep = Shell.in(directory)
+                .run("sweep", "s.yaml", "--vary", "stop.max-events=20,30,300", "--seeds", "1", "--json");
+
+        String first = new ObjectMapper().readTree(sweep.out()).at("/answer/0").asString();
+        assertTrue(first.contains("limit") && first.contains("2 of 3"), first);
     }
 
     @Test
