@@ -1,6 +1,7 @@
 package dsim.scenarios.compile;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.schema.ValueTypes;
@@ -43,14 +44,18 @@ public enum ShortOption {
         };
     }
 
-    /** The groups that {@code --nodes} may mean if it names none. */
+    /**
+     * The groups that {@code --nodes} may mean if it names none. Among single nodes, it means the last node, as the playground's control
+     * does, because scenarios list servers before their clients.
+     */
     public static List<String> largestGroups(Tree.Mapping scenario) {
         Map<String, Integer> sizes = Maps.transformValues(scenario.mappingsIn("nodes"), ShortOption::size);
         int most = sizes.values().stream().reduce(0, Math::max);
-        return sizes.entrySet().stream()
+        List<String> largest = sizes.entrySet().stream()
                 .filter(group -> group.getValue() == most)
                 .map(Map.Entry::getKey)
                 .toList();
+        return most == 1 ? List.of(Iterables.getLast(largest)) : largest;
     }
 
     private static int size(Tree.Mapping group) {

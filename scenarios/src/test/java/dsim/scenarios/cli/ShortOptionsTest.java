@@ -56,15 +56,15 @@ class ShortOptionsTest {
     @Tag("proof")
     @ParameterizedTest
     @CsvSource({
-        "uppercase-datagram-lost, lucky=3, lucky, server",
+        "uppercase-datagram-lost, 3, lucky, server",
         "gcd-greetings, 3, m, m1",
         "gcd-birthday-election, 3, student, leader",
         "arbitrage-bellman-ford, 3, detector, feed",
         "chord-lab, 3, n, n1",
-        "bitcoin-lab --set nodes.client.params.height=5, client=3, client, peer",
+        "bitcoin-lab --set nodes.client.params.height=5, 3, client, peer",
         "gossip-lab, 3, peer, seed1",
-        "cristian-lab, phone=3, phone, server",
-        "berkeley-lab, kmc=3, kmc, mit",
+        "cristian-lab, 3, laptop, server",
+        "berkeley-lab, 3, sols, mit",
         "ring-process-five-starts, 3, p, p2",
         "torrent-server-against-peers, peer=3, peer, seed"
     })
@@ -133,7 +133,6 @@ class ShortOptionsTest {
         "run bully-leader-crash --partition p1@30+2, 1",
         "run gcd-birthday-election --crash leader, 1",
         "run gcd-birthday-election --crash 5s, 1",
-        "run berkeley-lab --nodes 2, 4",
         "run bully-leader-crash --pause p3@30s+1s, 1",
         "run bully-leader-crash --crash p3@30s --restart p3@31s, 1",
         "run uppercase-datagram-lost --transport tcp, 1",
@@ -144,6 +143,15 @@ class ShortOptionsTest {
 
         assertEquals(choices, commands.size());
         commands.forEach(command -> assertEquals(0, dsim(command).exitCode(), command));
+    }
+
+    @Test
+    void equallyLargeGroupsAreOfferedTogetherAndOneByOne() {
+        String run = "run torrent-server-against-peers ";
+
+        assertEquals(
+                List.of(run + "--nodes client=5 --nodes peer=5", run + "--nodes client=5", run + "--nodes peer=5"),
+                suggestions(run + "--nodes=5"));
     }
 
     @Test

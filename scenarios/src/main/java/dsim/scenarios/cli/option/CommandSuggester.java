@@ -175,7 +175,6 @@ final class CommandSuggester {
     /** The suggestion for an option that is a value of the scenario, such as {@code --peers 10}. */
     private Optional<String> setting() {
         if (!word.startsWith("--") || command.getCommandSpec().findOption("--set") == null) {
-
             return Optional.empty();
         }
         List<String> wrong = unmatched.subList(0, word.contains("=") ? 1 : Math.min(2, unmatched.size()));

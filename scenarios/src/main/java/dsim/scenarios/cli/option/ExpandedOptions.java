@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
@@ -122,7 +123,7 @@ final class ExpandedOptions {
                         .flatMap(text -> ShortFault.parse(given.option(), text).stream())
                         .filter(fault -> isValidWith(path + "=" + fault.yaml()))
                         .limit(1)
-                        .map(fault -> commandWith(given, fault.text()))
+                        .map(fault -> commandWith(given, List.of(fault.text())))
                         .collect(ImmutableList.toImmutableList()));
     }
 
@@ -138,31 +139,26 @@ final class ExpandedOptions {
         } else if (given.value().lastIndexOf('=') > equals) {
             throw new UsageException(given + ": give each group its own --nodes");
         }
-        String group =
-                equals < 0 ? largestGroup(given, values.get(0)) : given.value().substring(0, equals);
+        String group = equals < 0 ? largestGroup(given) : given.value().substring(0, equals);
         return new Expansion(given, given.option().path(group), values);
     }
 
-    /** Other sizes on the command line do not change which group is meant. A group that cannot have the new size is no choice. */
-    private String largestGroup(Given given, String size) {
+    /** Other sizes on the command line do not change which group is meant. */
+    private String largestGroup(Given given) {
         List<String> largest = ShortOption.largestGroups(merged(
                 set.stream().filter(each -> !pathOf(each).endsWith(".count")).toList()));
         if (largest.isEmpty()) {
             throw new UsageException(given + ": the scenario has no group under 'nodes'");
         }
-        List<String> choices = largest.size() == 1
-                ? largest
-                : largest.stream()
-                        .filter(group -> isValidWith(given.option().path(group) + "=" + size))
-                        .toList();
-        if (choices.size() > 1) {
+        if (largest.size() > 1) {
             throw new UsageException(
-                    given + ": several groups have the same size, so name the group to change:",
-                    choices.stream()
-                            .map(group -> commandWith(given, group + "=" + given.value()))
+                    given + ": several groups have the same size, so name the groups to change:",
+                    Stream.concat(Stream.of(largest), largest.stream().map(group -> List.of(group)))
+                            .map(groups ->
+                                    commandWith(given, Lists.transform(groups, group -> group + "=" + given.value())))
                             .collect(ImmutableList.toImmutableList()));
         }
-        return (choices.isEmpty() ? largest : choices).get(0);
+        return largest.get(0);
     }
 
     private boolean isValidWith(String setting) {
@@ -171,14 +167,18 @@ final class ExpandedOptions {
                 .isPresent();
     }
 
-    /** The command line with another value for an option. */
-    private String commandWith(Given given, String value) {
+    /** The command line with other values for an option. */
+    private String commandWith(Given given, List<String> values) {
         String flag = given.option().flag();
         List<String> words = new ArrayList<>(console.inputs().arguments());
-        Collections.replaceAll(words, flag + "=" + given.value(), flag + "=" + value);
-        int at = Collections.indexOfSubList(words, List.of(flag, given.value()));
-        if (at >= 0) {
-            words.set(at + 1, value);
+        for (List<String> written : List.of(List.of(flag, given.value()), List.of(flag + "=" + given.value()))) {
+            int at = Collections.indexOfSubList(words, written);
+            if (at >= 0) {
+                words.subList(at, at + written.size()).clear();
+                words.addAll(
+                        at,
+                        values.stream().flatMap(value -> Stream.of(flag, value)).toList());
+            }
         }
         return console.call().with(ImmutableList.copyOf(words)).toString();
     }
