@@ -1,6 +1,5 @@
 package dsim.scenarios.browser;
 
-import dsim.scenarios.compile.ShortOption;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -21,6 +20,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
@@ -131,7 +131,8 @@ public final class PageSimulator {
     }
 
     private static Command command(String source, String yaml, ImmutableMap<String, String> settings) {
-Tree.Mapping scenario = ScenarioReader.merged(source, ResourceLoader.only(source, yaml.getBytes(StandardCharsets.UTF_8)), Overrides.none()).orElseThrow();
+        ResourceLoader file = ResourceLoader.only(source, yaml.getBytes(StandardCharsets.UTF_8));
+        Tree.Mapping scenario = ScenarioReader.merged(source, file, Overrides.none()).orElseThrow();
         ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
         settings.forEach((path, value) ->
                 words.addAll(path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
