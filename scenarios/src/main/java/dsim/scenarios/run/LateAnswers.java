@@ -55,8 +55,6 @@ final class LateAnswers implements TraceSink {
         }
     }
 
-    private record TimerOfNode(String node, Object timer) {}
-
     private record Wait(
             long sinceNanos, List<Sent> requests, @Nullable Sent received) {}
 
@@ -77,7 +75,7 @@ final class LateAnswers implements TraceSink {
 
     private final Map<String, List<Timeout>> timeouts = new HashMap<>();
     private final Map<Long, Sent> travelling = new HashMap<>();
-    private final Map<TimerOfNode, Wait> waits = new HashMap<>();
+    private final Map<String, Map<Object, Wait>> waits = new HashMap<>();
     private final Map<String, Long> runningSince = new HashMap<>();
     private final List<Expiry> expiries = new ArrayList<>();
     private List<Sent> sentInStep = new ArrayList<>();
@@ -123,10 +121,8 @@ final class LateAnswers implements TraceSink {
             case DROP -> onLostWithConnection(event);
             case SEND -> onSend(event.message(), new Sent(node, event.peer().host()));
             case TIMER_SET ->
-                waits.put(
-                        new TimerOfNode(node, event.subject()),
-                        new Wait(event.timeNanos(), sentInStep, receivedInStep));
-            case TIMER_CANCEL -> waits.remove(new TimerOfNode(node, event.subject()));
+                waitsOf(node).put(event.subject(), new Wait(event.timeNanos(), sentInStep, receivedInStep));
+            case TIMER_CANCEL -> waitsOf(node).remove(event.subject());
             case TIMER -> onTimer(node, event);
             case CLOSE ->
                 ifClosed.stream()
@@ -171,10 +167,14 @@ final class LateAnswers implements TraceSink {
     }
 
     private void onTimer(String node, TraceEvent event) {
-        Wait wait = waits.remove(new TimerOfNode(node, event.subject()));
+        Wait wait = waitsOf(node).remove(event.subject());
         beginStep(wait == null ? null : wait.received());
         List<Timeout> parameters = timeouts.get(node);
-        if (wait == null || parameters == null || cuts > 0 || examinations > EXAMINATIONS_MAX) {
+        if (parameters == null || cuts > 0 || examinations > EXAMINATIONS_MAX) {
+            return;
+        }
+        if (wait == null) {
+            onConnected(waitsOf(node));
             return;
         }
         examinations += wait.requests().size();
@@ -192,6 +192,22 @@ final class LateAnswers implements TraceSink {
                 }
             }
         }
+    }
+
+    /** A timer that was never set announces an open connection. The timers without requests have waited for the messages of this step. */
+    private void onConnected(Map<Object, Wait> ofNode) {
+        examinations += ofNode.size();
+        for (Map.Entry<Object, Wait> timer : ofNode.entrySet()) {
+            Wait wait = timer.getValue();
+            if (wait.requests().isEmpty()) {
+                timer.setValue(new Wait(wait.sinceNanos(), sentInStep, wait.received()));
+            }
+        }
+    }
+
+    /** The waits of a node, by their timers. */
+    private Map<Object, Wait> waitsOf(String node) {
+        return waits.computeIfAbsent(node, any -> new HashMap<>());
     }
 
     /** A sentence about the first such expiry of each timeout. */
