@@ -49,6 +49,7 @@ final class LiveBully implements AdvisingObserver {
     private final ListedMembers members = new ListedMembers();
     private final OrderConflicts conflicts = new OrderConflicts();
     private final UnknownAnswers unknownAnswers = new UnknownAnswers();
+    private final SilentMembers silentMembers = new SilentMembers();
     private final GroupAnswer group = new GroupAnswer();
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
@@ -159,6 +160,7 @@ final class LiveBully implements AdvisingObserver {
         members.on(event);
         conflicts.on(event);
         unknownAnswers.on(event);
+        silentMembers.on(event);
         group.on(event);
         String node = event.node().host();
         String type = GroupMessage.COUNTED.get(event.subject().getClass());
@@ -210,6 +212,7 @@ final class LiveBully implements AdvisingObserver {
         return ImmutableList.<String>builder()
                 .addAll(conflicts.warnings())
                 .addAll(unknownAnswers.warnings())
+                .addAll(silentMembers.warnings())
                 .build();
     }
 
