@@ -36,6 +36,8 @@ class LabsInBothHostsIT {
     /** The times in milliseconds that a lab allows for its joins. If the machine was too busy for one, the test tries the next. */
     private static final ImmutableList<Integer> PACES = ImmutableList.of(300, 2_000, 15_000);
 
+    private static final ImmutableList<String> UNREADABLE = ImmutableList.of("malformed", "oversize");
+
     /** A lab, with the observation by which its nodes report that they have done their work. */
     record Lab(String name, String result, String yaml) {
         @Override
@@ -139,6 +141,7 @@ class LabsInBothHostsIT {
     private static final class Traffic implements TraceSink {
         private final String result;
         private final Set<String> types = new TreeSet<>();
+        private final List<String> unread = new ArrayList<>();
         private int results;
 
         Traffic(Lab lab) {
@@ -149,6 +152,8 @@ class LabsInBothHostsIT {
         public void on(TraceEvent event) {
             if (event.kind() == TraceEvent.Kind.DELIVER) {
                 types.add(MessageTypes.nameOf(event.subject()));
+            } else if (event.kind() == TraceEvent.Kind.DROP && UNREADABLE.contains(event.reason())) {
+                unread.add(event.subject().toString());
             } else if (event.kind() == TraceEvent.Kind.OBSERVATION
                     && event.subject().getClass().getSimpleName().equals(result)) {
                 results++;
@@ -193,6 +198,9 @@ class LabsInBothHostsIT {
             });
             RunResult result =
                     run.carryOut(Optional.of(Duration.ofMillis(6L * millis))).run();
+            // A busy machine explains neither of these faults, so they get no second try.
+            assertEquals(Optional.empty(), result.thrown());
+            assertEquals(List.of(), live.unread);
             return result.outcome() == Status.PASS && live.includes(simulated) && simulated.types.equals(live.types)
                     ? Optional.empty()
                     : Optional.of("simulated " + simulated.types + ", live " + live.types + " with " + live.results
