@@ -36,11 +36,6 @@ record MixedRouter(Router direct, StreamRouter streams, SocketRouter sockets) im
     }
 
     @Override
-    public void beforeCrash(SimNode node) {
-        sockets.beforeCrash(node);
-    }
-
-    @Override
     public void onCrash(SimNode node) {
         direct.onCrash(node);
         sockets.onCrash(node);

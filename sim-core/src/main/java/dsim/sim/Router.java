@@ -17,9 +17,6 @@ interface Router {
     /** Closes the connection to a peer after everything sent before. Does nothing if there is none. */
     void close(SimNode node, Address peer);
 
-    /** Traces the messages that have no event yet, while their sender is still up. */
-    default void beforeCrash(SimNode node) {}
-
     /** Drops what is stored for a node that has crashed. */
     void onCrash(SimNode node);
 }

@@ -65,7 +65,7 @@ class LiveContractIT extends HostContract {
     @MethodSource("seeds")
     void deliversTheSameMessagesAsTheSimulator(int seed) {
         ActorScript script = ActorScript.of(seed, /* hasRaces= */ false);
-        ScriptLaws live = new ScriptLaws(script);
+        ScriptLaws live = new ScriptLaws(script, /* tracesAtSockets= */ false);
 
         script.run(stage(), live);
 
@@ -87,7 +87,7 @@ class LiveContractIT extends HostContract {
     private static Map<String, Boolean> simulatedArrivals(ActorScript script, int timing) {
         SimulatedStage stage = new SimulatedStage(Seed.of(timing), /* usesSockets= */ false);
         stage.setLink(Link.of(Latency.uniform(Duration.ofNanos(1000), Duration.ofMillis(timing % 2 == 0 ? 1 : 10))));
-        ScriptLaws laws = new ScriptLaws(script);
+        ScriptLaws laws = new ScriptLaws(script, /* tracesAtSockets= */ false);
         script.run(stage, laws);
         return laws.arrivals();
     }

@@ -59,7 +59,7 @@ class ScriptedActorsTest {
 
     private static ScriptLaws run(int seed, boolean usesSockets, boolean losesPackets) {
         ActorScript script = ActorScript.of(seed, /* hasRaces= */ true);
-        ScriptLaws laws = new ScriptLaws(script);
+        ScriptLaws laws = new ScriptLaws(script, usesSockets);
         SimulatedStage stage = new SimulatedStage(Seed.of(seed), usesSockets);
         disturb(stage, new SplittableRandom(~seed), losesPackets);
         stage.plan().sink(new TraceSink() {

@@ -213,11 +213,6 @@ public abstract class HostContract {
         return word instanceof Word.Number number ? String.valueOf(number.value()) : ((Word.Text) word).value();
     }
 
-    /** The events of messages whose connection is refused. */
-    private String refusals(int messages) {
-        return tracesAtSockets() ? "drop refused ".repeat(messages) : "";
-    }
-
     private String story(String node) {
         return stories.getOrDefault(node, List.of()).stream().collect(joining(" "));
     }
@@ -545,7 +540,7 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals("sent " + refusals(2) + "REFUSED absent end!", story("a"));
+        assertEquals("sent REFUSED absent end!", story("a"));
     }
 
     @Test
@@ -566,7 +561,7 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals(tracesAtSockets() ? "drop unresolved UNRESOLVED" : "UNRESOLVED", story("a"));
+        assertEquals("UNRESOLVED", story("a"));
     }
 
     @Test
@@ -594,7 +589,7 @@ public abstract class HostContract {
 
         run();
 
-        assertEquals(tracesAtSockets() ? "CLOSED drop refused REFUSED" : "RESET REFUSED", story("a"));
+        assertEquals(tracesAtSockets() ? "CLOSED REFUSED" : "RESET REFUSED", story("a"));
         assertEquals("1", story("b"));
     }
 

@@ -22,6 +22,7 @@ public final class ScriptLaws {
     /** An actor's view of a connection: from its first message until it closes, crashes or is told of the end. */
     private static final class Session {
         private int sent;
+        private int written;
         private int arrived;
         private boolean isOver;
     }
@@ -45,13 +46,15 @@ public final class ScriptLaws {
     }
 
     private final boolean isStream;
+    private final boolean tracesAtSockets;
     private final Table<String, Address, Session> sessions = HashBasedTable.create();
     private final Map<Letter, Journey> journeys = new LinkedHashMap<>();
     private final Set<String> stopped = new TreeSet<>();
     private final Set<String> broken = new TreeSet<>();
     private boolean hasAnonymousDrop;
 
-    public ScriptLaws(ActorScript script) {
+    public ScriptLaws(ActorScript script, boolean tracesAtSockets) {
+        this.tracesAtSockets = tracesAtSockets;
         this.isStream = script.isStream();
     }
 
@@ -63,7 +66,11 @@ public final class ScriptLaws {
                 stopped.add(node);
                 List.copyOf(sessions.row(node).keySet()).forEach(peer -> end(node, peer));
             }
-            case SEND -> Objects.requireNonNull(journeys.get((Letter) event.subject())).sends++;
+            case SEND -> {
+                Journey journey = Objects.requireNonNull(journeys.get((Letter) event.subject()));
+                journey.sends++;
+                journey.sender.written++;
+            }
             case DROP -> onDrop(event);
             case OBSERVATION, DISCONNECT -> onHandler(node, event);
             default -> {}
@@ -126,16 +133,27 @@ public final class ScriptLaws {
         }
     }
 
+    /** Simulated sockets trace writes, so a connection that ends before it is open has no messages. */
+    private List<Journey> traced() {
+        return journeys.values().stream()
+                .filter(each -> !(tracesAtSockets
+                        && isStream
+                        && each.sender.isOver
+                        && each.sender.written == 0
+                        && each.sender.arrived == 0))
+                .toList();
+    }
+
     /** The broken laws among those of every host. */
     public Set<String> broken() {
-        journeys.values().forEach(each -> require(each.sends == 1, "a message has not exactly one send event"));
+        traced().forEach(each -> require(each.sends == 1, "a message has not exactly one send event"));
         return broken;
     }
 
     /** Also applies the laws of a simulator, which knows what has become of each message. */
     public Set<String> brokenInSimulator(boolean losesPackets) {
         require(!hasAnonymousDrop, "a drop does not name its message");
-        for (Journey each : journeys.values()) {
+        for (Journey each : traced()) {
             int fates = each.drops + (each.receiver == null ? 0 : 1);
             require(fates > 0, "a message vanishes");
             require(fates < 2, "a message has two fates");

@@ -68,10 +68,8 @@ public record Correction(String owner, Revision revision) {
     private static final Revision FAULTS_OF_ANSWERS =
             new Revision(20, "'lose' and 'delay' also hit answers over TCP", ImmutableSet.of());
 
-    private static final Revision ACTORS_ON_SOCKETS = new Revision(
-            21,
-            "actors answer programs as they do live, and their messages to a closed port count as sent and dropped",
-            ImmutableSet.of());
+    private static final Revision ACTORS_ON_SOCKETS =
+            new Revision(21, "actors answer programs as they do live, also after a half-close", ImmutableSet.of());
 
     private static final Revision ENCODED_DROPS = new Revision(
             22,
