@@ -4,7 +4,9 @@ import dsim.algorithm.MetricDefinition;
 import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,20 +14,19 @@ import java.util.stream.Stream;
 /** The verdict and the main numbers of a changed run, beside the verdict and the numbers of the unchanged run. */
 final class Comparison {
 
-    private static final int OWN_METRICS_MAX = 3;
+    private static final int OWN_METRICS_MAX = 5;
 
     private record Row(String name, RunResult run) {}
 
     private Comparison() {}
 
-    /** The main numbers are the first metrics that the scenario measures, and the number of messages. */
+    /** The main numbers are the metrics that the scenario measures, the first metrics of its algorithms, and the number of messages. */
     static Table of(RunResult unchanged, RunResult changed) {
         Table.Columns<Row> table = Table.of(
                         "", "", List.of(new Row("unchanged", unchanged), new Row("changed", changed)))
                 .words("", "run", Row::name)
                 .words("", "verdict", row -> row.run().outcome().toString());
-        Stream<String> own = unchanged.scenario().measures().stream()
-                .map(MetricDefinition::name)
+        Stream<String> own = candidates(unchanged.scenario())
                 .filter(name ->
                         metric(unchanged, name).or(() -> metric(changed, name)).isPresent())
                 .limit(OWN_METRICS_MAX);
@@ -34,6 +35,14 @@ final class Comparison {
                 .forEach(name ->
                         table.numbers("", name, row -> metric(row.run(), name).orElse(Value.NONE)));
         return table.build();
+    }
+
+    private static Stream<String> candidates(Scenario scenario) {
+        List<MetricDefinition> metrics = new ArrayList<>(scenario.measures());
+        scenario.algorithms().forEach(algorithm -> metrics.addAll(algorithm.metrics()));
+        return metrics.isEmpty()
+                ? Stream.of("requests.unanswered")
+                : metrics.stream().map(MetricDefinition::name).distinct();
     }
 
     private static String text(double number) {

@@ -50,6 +50,16 @@ class PlaygroundIT extends WithVisitor {
     }
 
     @Test
+    void aLabIsComparedByItsOwnNumber() throws IOException, InterruptedException {
+        visitor.open("run berkeley-lab --live");
+
+        visitor.changes(DIGEST, () -> visitor.type("[name=loss]", "20" + Keys.ENTER));
+
+        assertEquals("clock.skew", visitor.read("text('.what-if th:nth-child(4)')"));
+        assertEquals(16, visitor.number("parseFloat(text('.what-if td:nth-child(4)'))"));
+    }
+
+    @Test
     void aClickLeavesThePlannedRestartToItsNode() {
         visitor.click("p6 leads");
 
