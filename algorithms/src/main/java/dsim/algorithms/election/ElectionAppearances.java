@@ -18,8 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Shows the leader of each node, and which nodes are electing. A leader that should not lead, and one that is missing, stand out. */
+/** Shows the leader of each node, and which nodes are electing. A wrong leader stands out, but waiting for a leader is neutral. */
 public final class ElectionAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    private static final String WAITING = "no leader";
 
     private final Leadership leadership = new Leadership();
     private final Map<ProcessId, Address> nodes = new HashMap<>();
@@ -111,9 +113,12 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         if (event.subject() instanceof ElectionObservation.LeaderLost) {
             return node + " misses its leader";
         }
+        if (own.label().equals(WAITING)) {
+            return node + " knows no leader";
+        }
         return electing.contains(event.node())
                 ? node + " starts an election"
-                : own.pointer().isPresent() ? node + " " + own.label() : node + " " + own.group();
+                : node + " " + (own.pointer().isPresent() ? own.label() : own.group());
     }
 
     /** The label begins with the member's id, unless the node's name already shows the id. */
@@ -132,7 +137,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         } else if (member.leader().isEmpty()) {
             return electing.contains(member.node())
                     ? labelled.apply("electing").group("is electing").share(1)
-                    : labelled.apply("no leader").wrong("knows no leader");
+                    : labelled.apply(WAITING);
         }
         ProcessId id = member.leader().get();
         return id.equals(member.self()) ? leader(member, labelled) : follower(id, labelled);
@@ -145,14 +150,19 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
             return labelled.apply("one of " + leadership.holders().size() + " leaders")
                     .wrong("leads beside another leader");
         }
-        Optional<MemberStatus> higher = leadership.statuses().stream()
-                .filter(other -> other.isLive() && order.isAbove(other.self(), member.self()))
-                .max((one, other) -> order.compare(one.self(), other.self()));
-        return higher.map(other -> labelled.apply("leader, but " + other.node().host() + " outranks it")
+        return highestAbove(member.self())
+                .map(other -> labelled.apply("leader, but " + other.node().host() + " outranks it")
                         .wrong("leads although a running node outranks it"))
                 .orElse(labelled.apply(""));
     }
 
+    private Optional<MemberStatus> highestAbove(ProcessId id) {
+        return leadership.statuses().stream()
+                .filter(other -> other.isLive() && order.isAbove(other.self(), id))
+                .max((one, other) -> order.compare(one.self(), other.self()));
+    }
+
+    /** On a ring, a node may learn who has won before the winner does. */
     private Appearance follower(ProcessId id, Function<String, Appearance> labelled) {
         Address leader = nodes.get(id);
         if (leader == null) {
@@ -161,6 +171,8 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         }
         Appearance follower = labelled.apply("follows " + leader.host()).pointer(leader);
         return leadership.holders().contains(leader)
+                        || (leadership.status(leader).isLive()
+                                && highestAbove(id).isEmpty())
                 ? follower.group("follows " + leader.host())
                 : follower.wrong("follows a node that does not lead");
     }

@@ -106,13 +106,21 @@ class PictureIT {
                 assertEquals(List.of(named.group(named.group(1) == null ? 2 : 1)), leaders, caption);
             }
             assertTrue(leaders.isEmpty() || !caption.contains("no node leads"), caption);
+            String highestRunning = picture.get("nodes")
+                    .valueStream()
+                    .filter(node -> node.get("outage").asString().isEmpty())
+                    .reduce((lower, higher) -> higher)
+                    .orElseThrow()
+                    .get("name")
+                    .asString();
             for (JsonNode node : picture.get("nodes")) {
                 MatchResult event = last(picture, node, "^crash|^observation (?:AcceptedLeader.leader=(\\d)|\\w+)")
                         .orElseThrow();
                 if (event.group(1) != null) {
                     String leader = "p" + event.group(1);
                     assertEquals(
-                            List.of((leaders.contains(leader) ? "" : "✗ ") + "follows " + leader),
+                            List.of((leaders.contains(leader) || leader.equals(highestRunning) ? "" : "✗ ") + "follows "
+                                    + leader),
                             texts(node.get("written")));
                     assertEquals(
                             Integer.parseInt(event.group(1)) - 1,

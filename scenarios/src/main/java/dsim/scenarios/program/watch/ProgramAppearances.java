@@ -12,6 +12,7 @@ import dsim.scenarios.program.WatchRule;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
     }
 
     private final Map<Address, Facts> programs = new LinkedHashMap<>();
+    private final Set<Address> stopped = new HashSet<>();
     private final Leaders leaders;
 
     ProgramAppearances(Deployment<ProgramSettings> run) {
@@ -52,6 +54,11 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         Address node = event.node();
         if (event.kind() == TraceEvent.Kind.CRASH && programs.containsKey(node)) {
             programs.put(node, new Facts());
+        }
+        if (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.PAUSE) {
+            stopped.add(node);
+        } else if (event.kind() == TraceEvent.Kind.START || event.kind() == TraceEvent.Kind.RESUME) {
+            stopped.remove(node);
         }
         Facts own = programs.get(node);
         if (event.subject() instanceof ProgramObservation.Unlinked link) {
@@ -131,12 +138,18 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
             return appearance.wrong(holding + " beside another node");
         } else if (leaders.holders().size() > 1 && leaders.holders().contains(node)) {
             return appearance.wrong("leads beside another leader");
-        } else if (leader.isPresent() && !leaders.holders().contains(leader.get())) {
+        } else if (leader.filter(this::isOutdated).isPresent()) {
             return appearance.wrong("follows a node that does not lead");
-        } else if (followed.equals(Optional.of(WatchRule.NONE))) {
-            return appearance.wrong(following);
+        } else if (followed.equals(Optional.of(WatchRule.NONE)) && holding.isEmpty() && facts.decision.isEmpty()) {
+            return appearance;
         }
         return appearance.group(!holding.isEmpty() ? holding : !facts.decision.isEmpty() ? facts.decision : following);
+    }
+
+    /** While nobody leads, a running node may have won without knowing it yet. */
+    private boolean isOutdated(Address leader) {
+        return !leaders.holders().contains(leader)
+                && (stopped.contains(leader) || !leaders.holders().isEmpty());
     }
 
     private long holders(String lock) {
