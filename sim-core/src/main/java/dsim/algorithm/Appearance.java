@@ -226,6 +226,11 @@ public final class Appearance {
         return copy;
     }
 
+    /** Internal: gives this change a step in the player, although the narration does not mention it. An empty caption adds no step. */
+    public Appearance step(String caption) {
+        return caption.isEmpty() ? this : stages(List.of(news(caption)));
+    }
+
     public ImmutableList<Appearance> stages() {
         return stages;
     }

@@ -85,7 +85,8 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
                 .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
-                .narrator(() -> new ElectionNarration(BullyMessage.COUNTED))
+                .narrator(() -> new ElectionNarration(BullyMessage.COUNTED)
+                        .withAnswerTimeout(BullyElection.Timer.ANSWER_TIMEOUT))
                 .build());
     }
 

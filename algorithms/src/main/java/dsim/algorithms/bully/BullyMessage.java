@@ -3,6 +3,7 @@ package dsim.algorithms.bully;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.election.ElectionCost;
 import dsim.algorithms.election.ProcessId;
+import dsim.trace.Routine;
 
 /** Messages between Bully nodes. */
 public sealed interface BullyMessage {
@@ -26,10 +27,10 @@ public sealed interface BullyMessage {
     record Coordinator(ProcessId leader) implements BullyMessage {}
 
     /** Asks the leader, or a node above a leader, whether it leads. */
-    record Probe() implements BullyMessage {}
+    record Probe() implements BullyMessage, Routine {}
 
     /** Answers a probe. Only a leader sends it. */
-    record ProbeAnswer() implements BullyMessage {}
+    record ProbeAnswer() implements BullyMessage, Routine {}
 
     /** Request of a client: the leader does not answer, hold an election. */
     record StartElection() implements BullyMessage {}

@@ -66,6 +66,26 @@ final class ClockNarration {
         };
     }
 
+    /** The narration of Cristian's client: each request, its reply, and the estimate with its formula. */
+    static Optional<String> ofCristian(TraceEvent event) {
+        String node = event.node().host();
+        if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof CristianMessage.TimeRequest) {
+            return Optional.of(node + " asks " + event.peer().host() + " for the time");
+        } else if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof CristianMessage.TimeReply reply) {
+            return Optional.of(node + " receives the reply T = " + ClockText.timeOfDay(reply.clock()));
+        } else if (event.subject() instanceof Estimated estimate) {
+            return Optional.of(node + " computes T + RTT/2 = " + ClockText.timeOfDay(estimate.serverClock()) + " + "
+                    + ClockText.span(estimate.roundTrip().toNanos()) + " / 2, and estimates that "
+                    + estimate.server().name() + " is "
+                    + ahead(estimate.offset()) + ", ± " + seconds(estimate.bound()) + " s");
+        }
+        return SENTENCES
+                .apply(event)
+                .map(sentence ->
+                        event.subject() instanceof Corrected ? sentence + ", using its fastest reply" : sentence);
+    }
+
     private static String sees(String node, Address other, Duration offset) {
         return node + " sees that " + other.name() + " is " + ahead(offset);
     }

@@ -29,6 +29,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
     private final Map<Address, ProcessId> ids = new LinkedHashMap<>();
     private final Map<String, ProcessId> elsewhere = new HashMap<>();
     private boolean someoneElected;
+    private Optional<Object> answerTimeout = Optional.empty();
 
     /**
      * A narration of a protocol.
@@ -50,6 +51,12 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         this.content = content;
     }
 
+    /** Also tells when the timer fires with which a node of Bully waits for an OK. */
+    public ElectionNarration withAnswerTimeout(Object timer) {
+        answerTimeout = Optional.of(timer);
+        return this;
+    }
+
     @Override
     public Optional<String> apply(TraceEvent event) {
         String process = name(event.node());
@@ -66,6 +73,10 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
             case CRASH ->
                 Optional.of(process + " "
                         + (event.subject() instanceof FaultKind cause ? cause : FaultKind.CRASH).presentTense());
+            case TIMER ->
+                answerTimeout
+                        .filter(event.subject()::equals)
+                        .map(timer -> process + " times out: nobody who outranks it has answered OK");
             case PAUSE -> Optional.of(process + " is paused");
             case RESUME -> Optional.of(process + " resumes");
             case OBSERVATION ->

@@ -67,7 +67,8 @@ final class GcdNarration {
     private GcdNarration() {}
     /** Observations and election messages of members of lab 2, without probes. */
     static Function<TraceEvent, Optional<String>> ofElections() {
-        ElectionNarration election = new ElectionNarration(GroupMessage.COUNTED);
+        ElectionNarration election =
+                new ElectionNarration(GroupMessage.COUNTED).withAnswerTimeout(GcdBully.Timer.ANSWER_TIMEOUT);
         return event -> {
             if (event.subject() instanceof GroupMessage.Members list) {
                 election.learn(list.members());

@@ -12,6 +12,7 @@ import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.pickle.Pickled;
 import dsim.algorithms.pickle.PythonText;
 import dsim.codec.Addressed;
+import dsim.trace.Routine;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -147,10 +148,10 @@ public sealed interface GroupMessage {
     }
 
     /** Asks the leader, or a member above a leader, whether it leads. */
-    record Probe() implements GroupMessage {}
+    record Probe() implements GroupMessage, Routine {}
 
     /** Answers a probe. Only a leader sends it. */
-    record ProbeAnswer() implements GroupMessage {}
+    record ProbeAnswer() implements GroupMessage, Routine {}
 
     private static ImmutableMap<ProcessId, Address> replaced(
             ImmutableMap<ProcessId, Address> members, UnaryOperator<Address> replacement) {

@@ -1,6 +1,7 @@
 package dsim.algorithms.raft;
 
 import com.google.common.collect.ImmutableList;
+import dsim.trace.Routine;
 
 /** Messages between Raft nodes. */
 public sealed interface RaftMessage extends RaftInput {
@@ -36,7 +37,7 @@ public sealed interface RaftMessage extends RaftInput {
      * @param committed how many entries are committed
      */
     record AppendEntries(long term, int previousIndex, long previousTerm, ImmutableList<Entry> entries, int committed)
-            implements OfTerm {}
+            implements OfTerm, Routine {}
 
     /**
      * Answers {@link AppendEntries}.
@@ -44,7 +45,7 @@ public sealed interface RaftMessage extends RaftInput {
      * @param isAccepted whether the logs agree up to the new entries
      * @param index how many entries agree; if not accepted, where to try next
      */
-    record Appended(long term, boolean isAccepted, int index) implements OfTerm {}
+    record Appended(long term, boolean isAccepted, int index) implements OfTerm, Routine {}
 
     /** A client's command. A follower forwards it to the leader. */
     record Append(String command) implements RaftMessage {}

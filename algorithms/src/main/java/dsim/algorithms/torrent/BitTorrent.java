@@ -31,6 +31,7 @@ import dsim.algorithms.torrent.metrics.DistributionTable;
 import dsim.algorithms.torrent.metrics.Downloads;
 import dsim.algorithms.torrent.metrics.LowerBound;
 import dsim.algorithms.torrent.metrics.NoPieceLost;
+import dsim.algorithms.torrent.metrics.RaceChart;
 import dsim.algorithms.torrent.metrics.SwarmTheory;
 import dsim.algorithms.torrent.metrics.ThroughputTable;
 import dsim.algorithms.torrent.metrics.TransferAppearances;
@@ -117,7 +118,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .storage(config -> new MemoryStorage(config.content().torrent(), config.seed()))
                 .assumes("a seed stays until every piece has spread")
                 .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
-                .appearances(run -> TransferAppearances.ofSwarm(run.nodes()))
+                .appearances(TransferAppearances::ofSwarmWithDecisions)
                 .with(peer -> measured(peer, "peers", Distribution::ofSwarm))
                 .report("upload-limits", UploadLimits::new)
                 .metric(DOWNLOADS.metric(
@@ -211,6 +212,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         "swarm.downloading",
                         "swarm.seeding")
                 .narrator(DistributionNarration::new)
+                .report("race", run -> new RaceChart())
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
     }
 

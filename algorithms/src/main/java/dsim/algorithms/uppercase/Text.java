@@ -1,6 +1,8 @@
 package dsim.algorithms.uppercase;
 
+import dsim.trace.Bookkeeping;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -9,7 +11,7 @@ import java.util.Locale;
  * @param text the text
  * @param cutBytes how many bytes the receiver left out, since it reads {@value #MAX_BYTES} at most
  */
-public record Text(String text, int cutBytes) {
+public record Text(String text, int cutBytes) implements Bookkeeping {
 
     /** The number of bytes that a program of the course reads at a time. */
     public static final int MAX_BYTES = 2048;
@@ -25,5 +27,10 @@ public record Text(String text, int cutBytes) {
 
     int bytes() {
         return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    @Override
+    public List<String> bookkeepingFields() {
+        return List.of("cutBytes");
     }
 }

@@ -13,6 +13,7 @@ import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.RingDiagram;
 import dsim.document.Section;
+import dsim.document.Series;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -21,8 +22,10 @@ import dsim.document.Value;
 import dsim.reports.chart.Drawing;
 import dsim.reports.wording.Fold;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -208,8 +211,18 @@ public final class HtmlPrinter {
         html.append(escaped(words)).append("</").append(tag).append(">\n");
     }
 
+    /** Whether the lines of a chart would be single points above one value of x. The report's tables show such numbers better. */
+    private static boolean hasOnePosition(Chart chart) {
+        Set<Double> positions = new HashSet<>();
+        chart.series().forEach(series -> positions.addAll(series.x().asList()));
+        return positions.size() == 1
+                && chart.series().stream()
+                        .anyMatch(series ->
+                                series.shape() == Series.Shape.ESTIMATES || series.shape() == Series.Shape.LINE);
+    }
+
     private void section(Section section) {
-        if (section instanceof Chart chart && !chart.title().isEmpty()) {
+        if (section instanceof Chart chart && !chart.title().isEmpty() && !hasOnePosition(chart)) {
             figure(
                     inTwoWidths(Drawing.svg(chart, nextId()), Drawing.svg(chart, nextId(), PHONE_WIDTH)),
                     chart.caption());

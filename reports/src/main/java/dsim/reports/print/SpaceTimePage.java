@@ -55,7 +55,18 @@ public final class SpaceTimePage {
 
     /** The parts of the player, which {@code player.js} puts together. */
     private static final ImmutableList<String> PLAYER_SCRIPTS = ImmutableList.of(
-            "pace", "looks", "moment", "rumours", "geometry", "labels", "boxes", "steps", "stage", "panel", "controls");
+            "pace",
+            "looks",
+            "moment",
+            "rumours",
+            "geometry",
+            "labels",
+            "boxes",
+            "steps",
+            "folds",
+            "stage",
+            "panel",
+            "controls");
 
     private SpaceTimePage() {}
 

@@ -16,14 +16,21 @@ function drawBox(pen, lines, [left, top, width], style, colour) {
 }
 
 /**
- * Shows the content of the first message of each type, as near to the message as there is room.
+ * Shows the content of the first message of each type, as near to the message as there is room. Returns the contents that found no room.
  *
  * @param place finds room for a label; see createLabelRoom
  */
 function drawContents(pen, run, flights, place, colour) {
-  for (const [{content: lines, point, type}] of [...groupBy(flights, flight => flight.type).values()].slice(0, 3)) {
+  const homeless = [];
+  for (const [flight] of [...groupBy(flights, each => each.type).values()].slice(0, 3)) {
+    const {content: lines, point, type} = flight;
     const half = Math.max(...lines.map((line, i) => measure(line) * (i ? 1 : 1.15))) / 2 + BOX_PADDING, high = boxHeight(lines) / 2;
-    const {x, y} = place.box(half, high, point), style = colour.series[run.look[type] % 6];
+    flight.box = place.box(half, high, point);
+    if (!flight.box) {
+      homeless.push(lines);
+      continue;
+    }
+    const {x, y} = flight.box, style = colour.series[run.look[type] % 6];
     Object.assign(pen, {strokeStyle: style, lineWidth: 1});
     pen.beginPath();
     pen.moveTo(...point);
@@ -31,6 +38,7 @@ function drawContents(pen, run, flights, place, colour) {
     pen.stroke();
     drawBox(pen, lines, [x - half, y - high, 2 * half], style, colour);
   }
+  return homeless;
 }
 
 /** Draws the cards side by side. A card that does not point to its neighbour has a broken link. */

@@ -9,6 +9,15 @@ function createControls(root, act) {
   button('‹ Back', 'the previous step (key ←)', () => act.step(-1));
   button('Next ›', 'the next step (key →)', () => act.step(1));
   button('»', 'the next chapter (key .)', () => act.jump(1)).setAttribute('aria-label', 'Next chapter');
+  const unfold = make('label', row, {title: 'also stop at steps that repeat earlier steps (key e)'});
+  const everyStep = make('input', unfold, {type: 'checkbox', onchange: () => act.refold()});
+  unfold.append(' Every step');
+  const chapters = make('select', row, {className: 'chapters', onchange() {
+    act.open(chapters.selectedIndex - 1);
+    chapters.selectedIndex = 0;
+    chapters.blur(); // the arrow keys step again
+  }});
+  chapters.setAttribute('aria-label', 'Chapters');
   const clock = make('span', row, {className: 'clock', title: 'the time in the run'});
   const track = make('div', row, {className: 'track'});
   const marks = make('div', track, {className: 'marks'});
@@ -20,12 +29,12 @@ function createControls(root, act) {
 
   const changeSpeed = by => speed.selectedIndex = Math.max(0, Math.min(SPEEDS.length - 1, speed.selectedIndex + by));
   const commands = {' ': () => act.toggle(), ',': () => act.jump(-1), '.': () => act.jump(1), '-': () => changeSpeed(-1),
-    '+': () => changeSpeed(1), r: () => act.scrub(0), f: act.present,
+    '+': () => changeSpeed(1), r: () => act.scrub(0), f: act.present, e: () => everyStep.click(),
     ArrowLeft: () => act.step(-1), ArrowRight: () => act.step(1), PageUp: () => act.step(-1), PageDown: () => act.step(1)};
   document.addEventListener('keydown', event => {
     const isTaken = event.key.startsWith('Page') ? !document.fullscreenElement
-        : event.target.matches('textarea, select, summary, input:not([type=range])')
-        || event.key === ' ' && event.target.matches('button') || event.key.startsWith('Arrow') && event.target.matches('.plot canvas');
+        : event.target.matches('textarea, select, summary, input:not([type=range], [type=checkbox])')
+        || event.key === ' ' && event.target.matches('button, [type=checkbox]') || event.key.startsWith('Arrow') && event.target.matches('.plot canvas');
     if (!isTaken && !root.hidden && !event.ctrlKey && !event.metaKey && !event.altKey && Object.hasOwn(commands, event.key)) {
       event.preventDefault();
       commands[event.key]();
@@ -34,8 +43,13 @@ function createControls(root, act) {
 
   return {
     speed: () => Number(speed.value),
-    /** Marks the faults and the failed checks of a run on the scrubber. */
-    load(run, pace) {
+    wantsEveryStep: () => everyStep.checked,
+    /** Offers the chapters of a run, and marks its faults and failed checks on the scrubber. */
+    load(run, pace, isFolded) {
+      unfold.hidden = !isFolded;
+      chapters.replaceChildren();
+      chapters.disabled = !run.scene.story.length;
+      ['Chapters', ...run.scene.story.slice(0, 100).map(withTime)].forEach(textContent => make('option', chapters, {textContent}));
       scrubber.max = pace.length;
       marks.replaceChildren();
       const mark = (nanos, title, className) =>

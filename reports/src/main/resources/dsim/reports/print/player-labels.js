@@ -39,11 +39,11 @@ function createLabelRoom(discs, radius, width, height) {
     },
     /** Keeps later boxes away from a point. */
     spare: ([x, y], half = 6) => taken.push({x, y, half, high: 8}),
-    /** The middle of a box near a point. Without any room, the box stands in the corner where it cannot hide the point. */
+    /** The middle of a box near a point. It is undefined if the box would hide something everywhere. */
     box(half, high, point) {
       let box;
-      for (let distance = 16; !box && distance < width / 2; distance += 16) box = take(half, high, point, distance, [width / 2, height / 2]);
-      return box ?? {x: point[0] > width / 2 ? half + 1 : width - half - 1, y: high + 1};
+      for (let distance = 16; !box && distance < Math.max(width, height) / 2; distance += 16) box = take(half, high, point, distance, [width / 2, height / 2]);
+      return box;
     },
   };
 }

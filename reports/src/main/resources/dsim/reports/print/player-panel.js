@@ -1,5 +1,7 @@
 // The texts around the stage of the player.
 
+const withTime = ({at, text}) => `${(at / 1e9).toFixed(3)} s: ${text}`;
+
 /** The latest events up to an instant that meet a condition, the latest first. */
 function recentEvents(run, nanos, count, isWanted) {
   const found = [], end = first(run.kind.length, i => run.time[i] > nanos);
@@ -29,7 +31,7 @@ function describeNode(run, moment, position) {
         `last received ${run.names[run.name[run.link[i]]]} from ${run.nodes[run.node[run.link[i]]]}${when(i)}`)];
 }
 
-/** Shows the tables of the selected node, if they have changed. */
+/** Shows tables, if they have changed. */
 function fillTables(parent, tables) {
   if (parent.shown === tables) return;
   parent.shown = tables;

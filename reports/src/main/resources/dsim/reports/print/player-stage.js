@@ -239,7 +239,7 @@ function createStage(canvas) {
     moment.nodes.forEach((node, position) => drawNode(node, position, position === selected));
     moment.marks.filter(mark => mark.point && mark.look.isOnRing).forEach(drawMark);
     drawLabels({moment, geometry, radius, colour, selected}, write, place);
-    drawContents(pen, run, inFocus, place, colour);
+    moment.contentsBeside = drawContents(pen, run, inFocus, place, colour);
     drawCards(pen, moment.marks.map(mark => mark.look).filter(look => look.isCard), geometry.height + rowsHeight(run), width, colour);
     if (run.rows.length) drawRows(pen, run.rows.map(node => moment.nodes[node]), geometry.height, width, colour);
   }

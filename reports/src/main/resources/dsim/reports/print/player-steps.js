@@ -12,27 +12,26 @@ const HASH_OF_BLOB = /(\d bytes) #[0-9a-f]+$/;
 const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
 
 /**
- * The steps of a run are its narration. If the narration mentions no message, the lost messages are added. So are the sent messages,
- * unless the algorithm chooses its own news. Without any narration, the news or the nodes' reports take its
- * place. Chapters follow where the steps run out.
+ * The steps of a run are its narration, its lost messages, and the messages in the trail of its failure. All sent messages are added if the
+ * algorithm neither mentions messages nor chooses its own news. Otherwise, an answer that nobody has stayed to read does not count as lost.
+ * Without any narration, the news or the nodes' reports take its place. Chapters follow where the steps run out.
  */
 function findSteps(run) {
   const {scene} = run;
   const told = scene.steps.map(([at, event, text], number) => ({at, event, number, text: text || run.sentences.get(event)}));
   const changes = new Set(run.changes), own = told.filter(({event}) => event >= 0 && !changes.has(event));
-  const isUntold = event => run.kind[event] === run.DROP
-      || run.kind[event] === run.SEND && (!scene.hasNews || scene.hasPrograms)
+  const showsSends = own.every(({event}) => run.isLocal(event)) && (!scene.hasNews || scene.hasPrograms);
+  const deservesStep = event => run.kind[event] === run.DROP && (showsSends || run.names[run.name[event]] !== 'closed')
+      || run.kind[event] === run.SEND && showsSends
       || !own.length && !scene.hasNews && isTold(run, event);
-  const untold = [];
+  const added = new Set([...run.inTrail].filter(event => run.kind[event] === run.SEND));
   let end = scene.hasMoreSteps ? told.at(-1).at : Infinity;
-  if (own.every(({event}) => run.isLocal(event))) {
-    for (let event = 0; event < run.kind.length && run.time[event] < end; event++) {
-      if (isUntold(event) && (run.isLocal(event) || !isRoutine(run, run.origin(event)))) {
-        untold.push({at: run.time[event], event, order: event, text: describeStep(run, event)});
-        if (untold.length === UNTOLD_MAX) end = run.time[event];
-      }
-    }
+  for (let event = 0; event < run.kind.length && run.time[event] < end; event++) {
+    if (deservesStep(event) && (run.isLocal(event) || !isRoutine(run, run.origin(event)))) added.add(event);
+    if (added.size === UNTOLD_MAX) end = run.time[event];
   }
+  told.forEach(({event}) => added.delete(event));
+  const untold = [...added].map(event => ({at: run.time[event], event, order: event, text: describeStep(run, event)}));
   const times = new Set(told.map(step => step.at));
   const chapters = scene.captions.filter(({at}) => !times.has(at) && (at > end || !own.length && scene.hasNews))
       .map(chapter => ({...chapter, event: -1, order: -1, isPastLimit: chapter.at > end}));
@@ -73,12 +72,20 @@ function flightsOf(run, {event, number}, steps) {
   }).filter(({from, to}) => Math.max(from, to) < run.scene.places.length);
 }
 
+/** The fields of a message that tell a reader something. Of an envelope, these are the fields of the message inside. */
+function fieldsOf(run, sent) {
+  const split = record => splitOutside(record.replace(/^[\w=]+\[|\]$/g, ''), /, (?=\w+=)/);
+  const type = run.name[sent], text = content(run, sent), isOfType = value => value.startsWith(run.names[type] + '[');
+  const inside = !isOfType(text) && split(text).find(field => isOfType(field.replace(/^\w+=/, '')));
+  return split(inside || text)
+      .filter(field => field && !/=(\[\]|\{\}|none)?$/.test(field) && !run.scene.bookkeeping[type].includes(field.split('=')[0]));
+}
+
 /** A few short lines with the fields of a message, or with the text that a program has sent. */
 function contentOf(run, sent) {
   const LINES = 4, LETTERS = 36, text = content(run, sent);
   const fields = isRecord(run, sent)
-      ? splitOutside(text.replace(/^\w+\[|\]$/g, ''), /, (?=\w+=)/).filter(field => field && !/=(\[\]|\{\}|none)?$/.test(field))
-          .map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, '').replace(HASH_OF_BLOB, '$1'))
+      ? fieldsOf(run, sent).map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, '').replace(HASH_OF_BLOB, '$1'))
       : [text];
   const wrapped = fields.flatMap(field => field.match(new RegExp(`\\S.{0,${LETTERS - 1}}(?= |$)|\\S{1,${LETTERS}}`, 'gu')) ?? []);
   const lines = wrapped.length <= LINES || fields.length <= 2 ? wrapped : fields;

@@ -1,20 +1,23 @@
 /**
  * Plays a run in an element: its nodes, and the messages between them.
  *
- * @param colours returns the colours of the page
+ * @param colours returns the colours of the screen, or of paper if its argument is true
  * @param onTime called with the nanoseconds that are shown, and whether the reader has moved there
  */
 function createPlayer(parent, colours, onTime) {
   const SENTENCE_STAYS = 4000; // milliseconds of playing
   const root = make('div', parent, {className: 'player', hidden: true});
+  const question = make('p', root, {className: 'topic'});
   const canvas = make('canvas', root, {className: 'stage', onclick});
   canvas.setAttribute('role', 'img');
   canvas.setAttribute('aria-label', 'The nodes, and the messages between them');
   const caption = make('p', root, {className: 'caption'});
   const headline = make('b', caption), subline = make('span', caption);
   headline.setAttribute('aria-live', 'polite');
-  const controls = createControls(root, {toggle: () => isPlaying ? pause() : play(), step, jump, present, scrub: moveTo});
+  const controls = createControls(root, {toggle: () => isPlaying ? pause() : play(), step, jump, present, scrub: moveTo,
+    refold: () => draw(), open: row => openRow(run.scene.story[row])});
   const side = make('div', root, {className: 'side'});
+  const contents = make('p', side, {className: 'contents'});
   const groups = make('ul', side, {className: 'groups'});
   const types = make('div', side, {className: 'types'}), note = make('p', side, {className: 'note'});
   const choice = make('select', side, {onchange: () => select(Number(choice.value))});
@@ -26,7 +29,16 @@ function createPlayer(parent, colours, onTime) {
   const stage = createStage(canvas);
   let run, pace, colour, moment, stops, clicked, millis = 0, nanos = 0, selected = -1, isPlaying = false, frame, frameTime;
   let steps, current = -1; // the position of the step that is shown, or -1 between the steps
+  let lesson; // the positions of the steps that are not folded
   new ResizeObserver(() => run && draw()).observe(canvas);
+  addEventListener('beforeprint', () => {
+    pause();
+    player.recolour(true);
+  });
+  addEventListener('afterprint', () => player.recolour());
+
+  /** The positions of the steps at which the arrow keys stop. */
+  const route = () => controls.wantsEveryStep() ? [...steps.keys()] : lesson;
 
   function draw(isMoved = false) {
     const shown = steps[current] && {...steps[current], flights: flightsOf(run, steps[current], steps)};
@@ -37,7 +49,9 @@ function createPlayer(parent, colours, onTime) {
     writeCaption();
     fillGroups(moment, groups, colour);
     setText(note, describeStage(run, moment));
-    fillTables(tables, moment.nodes[selected]?.look.tables);
+    setText(contents, moment.contentsBeside.flat().join('\n'));
+    const inFocus = moment.nodes[selected] ?? moment.nodes[moment.actor];
+    fillTables(tables, inFocus?.look.tables);
     setText(state, selected < 0 ? '' : describeNode(run, moment, selected).join('\n'));
     [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));
     onTime(moment.nanos, isMoved);
@@ -47,16 +61,23 @@ function createPlayer(parent, colours, onTime) {
   /** Whether further steps of the same instant follow the step that is shown. */
   const isUnfinished = () => current >= 0 && steps[current + 1]?.at === nanos;
 
-  /** A step's sentence is the headline, above its chapter. While time runs, the chapter is the headline, because it changes less often. */
+  /** Says where the present step stands, and how many steps were folded into it. */
+  function describePosition() {
+    const folded = current - (route().findLast(i => i < current) ?? -1) - 1;
+    return [`step ${current + 1} of ${steps.length}`, folded > 0 && `after ${folded} ${folded > 1 ? 'steps' : 'step'} like earlier ones`,
+      steps[current].isPastLimit && 'the run is long, so only its chapters follow'].filter(Boolean).join(' · ');
+  }
+
+  /** A step's sentence is the headline. While time runs, the chapter is the headline, because it changes less often. */
   function writeCaption() {
-    const event = latest(run.scene.captions, isUnfinished() ? nanos - 1 : nanos);
-    const title = event ? `${(event.at / 1e9).toFixed(3)} s: ${event.text}` : '', sentence = latest(steps, nanos);
+    const event = latest(run.scene.captions, nanos);
+    const title = event ? withTime(event) : '', sentence = latest(steps, nanos);
     const isRecent = sentence?.at > (event?.at ?? -1) && millis - pace.millisAt(sentence.at) < SENTENCE_STAYS;
     const isAtStart = nanos === 0 && !isPlaying && steps.length && (document.fullscreenElement || !title);
     setText(headline, steps[current]?.text ?? (isAtStart ? 'Press → for the first step' : title));
     headline.classList.toggle('long', headline.textContent.length > 125);
-    const skipping = steps[current]?.isPastLimit ? ' (the run is long, so only its chapters follow)' : '';
-    setText(subline, current >= 0 ? `step ${current + 1} of ${steps.length}${skipping}${title && ' · ' + title}` : isRecent ? sentence.text : '');
+    caption.classList.toggle('hint', Boolean(isAtStart) && current < 0);
+    setText(subline, current >= 0 ? describePosition() : isRecent ? sentence.text : '');
   }
 
   function advance(now) {
@@ -103,11 +124,12 @@ function createPlayer(parent, colours, onTime) {
     goTo(row.at);
   }
 
-  /** From a chapter, the next step is the first step of the chapter's instant. */
+  /** From a chapter, the next step is the first step of the chapter's instant, even if that step is folded. */
   function step(direction) {
     pause();
     const isOver = nanos >= run.end && millis > 0, coming = isOver ? steps.length : first(steps.length, i => steps[i].at >= nanos);
-    const next = current >= 0 ? current + direction : coming + Math.min(0, direction);
+    const following = current < 0 ? coming : leadsOn(steps, current) ? current + 1 : route().find(i => i > current);
+    const next = direction > 0 ? following : route().findLast(i => i < (current < 0 ? coming : current));
     setInstant(steps[next]?.at ?? (direction > 0 ? run.end : 0));
     current = steps[next] ? next : -1;
     draw(true);
@@ -123,6 +145,7 @@ function createPlayer(parent, colours, onTime) {
     pause();
     if (hasPlayed) goTo(0);
     document.activeElement.blur(); // otherwise, the space bar would press the button again
+    setText(question, document.querySelector('.answer > b')?.textContent ?? '');
     root.requestFullscreen();
   }
 
@@ -170,9 +193,10 @@ function createPlayer(parent, colours, onTime) {
     if (hasTrail) root.prepend(story); else side.append(story);
     run.scene.story = [run.scene.trail, run.scene.story].find(rows => rows.length) ?? run.scene.captions;
     steps = findSteps(run);
+    lesson = findLesson(run, steps);
     stops = findStops();
     root.hidden = false;
-    controls.load(run, pace);
+    controls.load(run, pace, lesson.length < steps.length);
     choice.replaceChildren();
     make('option', choice, {value: -1, textContent: player.hint});
     run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.nodes[node]}));
@@ -218,9 +242,9 @@ function createPlayer(parent, colours, onTime) {
       setInstant(instant);
       draw();
     },
-    recolour() {
+    recolour(isPaper = false) {
       if (!run) return;
-      colour = colours();
+      colour = colours(isPaper);
       fillTypes(run, types, colour);
       draw();
     },
@@ -231,8 +255,8 @@ function createPlayer(parent, colours, onTime) {
         ({name, outage, point, roles: roles.map(role => role.label), look, written})),
       marks: moment.marks.filter(mark => mark.point),
       links: moment.links.map(ends => ends.map(node => run.nodes[node])),
-      messages: moment.flights.map(({sent, share, isOver, point, type, content}) =>
-        ({identity: identity(run, sent), share, isLost: isOver, point, content, look: run.look[type]}))},
+      messages: moment.flights.map(({sent, share, isOver, point, type, content, box}) =>
+        ({identity: identity(run, sent), share, isLost: isOver, point, content, box, look: run.look[type]}))},
   };
   return player;
 }

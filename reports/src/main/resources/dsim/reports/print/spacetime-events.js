@@ -14,7 +14,7 @@ function readable(text) {
       .replace(/\b([A-Z]\w*)\[(\])?/g, (_, type, isEmpty) => inWords(type) + (isEmpty ? '' : ' ['))
       .replace(/(\[|, )is([A-Z]\w*)=(true|false)/g, (_, before, field, value) => before + (value === 'true' ? '' : 'not ') + inWords(field))
       .replace(/(\[|, )([a-z]\w*)=/g, (_, before, field) => `${before}${inWords(field)}: `)
-      .replace(/\b2000-01-01T([\d:.]+)Z/g, '$1').replaceAll('[]', 'none').replaceAll('[', '(').replaceAll(']', ')');
+      .replace(/\b(?:1999-12-31|2000-01-01)T([\d:.]+)Z/g, '$1').replaceAll('[]', 'none').replaceAll('[', '(').replaceAll(']', ')');
 }
 
 /** Whether the text of an event is a record as a whole. Other texts come from programs. */

@@ -6,7 +6,7 @@
 function spaceTime(root, link = () => {}) {
   const COMPARED = 3e5; // the most events of runs that are compared
   root.replaceChildren();
-  const player = createPlayer(root, () => screen.colours(false), followPlayer);
+  const player = createPlayer(root, isPaper => screen.colours(isPaper), followPlayer);
   const tools = make('div', root, {className: 'row tools'});
   const search = make('input', tools, {type: 'search', placeholder: 'Search, such as type:Election from:p3 drop:yes'});
   search.setAttribute('aria-label', 'Search events');

@@ -120,7 +120,7 @@ final class AppearanceRecorder {
      */
     void on(TraceEvent event, String sentence, Optional<RecordedEvent> recorded) {
         List<Map.Entry<Address, Appearance>> changed = endNanos.isPresent() ? List.of() : changesOf(event);
-        recordStages(event, changed);
+        recordStages(event, changed, sentence.isEmpty() ? recorded : Optional.empty());
         if (!sentence.isEmpty()) {
             steps.add(event, sentence, recorded);
         }
@@ -143,12 +143,16 @@ final class AppearanceRecorder {
         return changed;
     }
 
-    private void recordStages(TraceEvent event, List<Map.Entry<Address, Appearance>> changed) {
+    /** If the narration is silent about an event, the last stage is the event's step, and shows its message. */
+    private void recordStages(
+            TraceEvent event, List<Map.Entry<Address, Appearance>> changed, Optional<RecordedEvent> untold) {
         for (int number = 0; !changed.isEmpty() && !steps.isFull(); number++) {
             Map<Address, Appearance> stage = new LinkedHashMap<>();
+            boolean isLast = true;
             for (Map.Entry<Address, Appearance> each : changed) {
                 if (number < each.getValue().stages().size()) {
                     stage.put(each.getKey(), each.getValue().stages().get(number));
+                    isLast &= number == each.getValue().stages().size() - 1;
                 }
             }
             if (stage.isEmpty()) {
@@ -159,7 +163,7 @@ final class AppearanceRecorder {
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .orElse("…");
-            steps.add(event, Ascii.truncate(caption, TEXT_MAX, "…"), Optional.empty());
+            steps.add(event, Ascii.truncate(caption, TEXT_MAX, "…"), isLast ? untold : Optional.empty());
             stage.forEach((node, look) -> record(event, node, look.news("")));
         }
     }

@@ -10,7 +10,6 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trail.Trail;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,9 +27,6 @@ final class Scene {
     /** Further nodes are not shown. */
     static final int NODES_MAX = 1000;
 
-    /** The number of equal parts of a run in which its heartbeats are counted. */
-    private static final int SLICES = 32;
-
     /** More systems than these are not set apart. */
     private static final int SYSTEMS_MAX = 3;
 
@@ -41,7 +37,7 @@ final class Scene {
     final List<LinkRecorder.Line> lines;
     final Captions captions;
 
-    /** The types of messages that are sent steadily, by their position in the recorder's names. */
+    /** The types of messages that are {@linkplain dsim.trace.Routine routine}, by their position in the recorder's names. */
     final Set<Integer> heartbeats;
 
     final Pace pace;
@@ -91,37 +87,14 @@ final class Scene {
                 : ImmutableList.copyOf(systems.values());
     }
 
-    /** If the other types say too little, there are no heartbeats, and all are shown alike. */
     private Set<Integer> heartbeats() {
-        long endNanos = recorded.events.isEmpty() ? 0 : recorded.events.get(recorded.events.size() - 1).atNanos;
-        int[][] counts = new int[recorded.names.size()][SLICES];
-        for (RecordedEvent event : recorded.events) {
-            if (event.kind == Kind.SEND) {
-                counts[event.name][(int) Math.min(SLICES - 1, event.atNanos / (endNanos / SLICES + 1))]++;
+        Set<Integer> routine = new TreeSet<>();
+        for (int type = 0; type < recorded.names.size(); type++) {
+            if (recorded.types.isRoutine(recorded.names.get(type), recorded.trail)) {
+                routine.add(type);
             }
         }
-        Set<Integer> steady = new TreeSet<>();
-        long others = 0;
-        for (int type = 0; type < counts.length; type++) {
-            int total = Arrays.stream(counts[type]).sum();
-            if (isSteady(counts[type], total)) {
-                steady.add(type);
-            } else {
-                others += total;
-            }
-        }
-        return others > nodes.size() ? steady : new TreeSet<>();
-    }
-
-    /** Frequent heartbeats are in most slices, and rare ones have a fair share of nearly every group of four slices. */
-    private static boolean isSteady(int[] slices, int total) {
-        int groups = SLICES / 4;
-        long used = Arrays.stream(slices).filter(count -> count > 0).count();
-        long fair = IntStream.range(0, groups)
-                .map(group -> Arrays.stream(slices, 4 * group, 4 * group + 4).sum())
-                .filter(count -> count > 0 && 4L * groups * count >= total)
-                .count();
-        return used > SLICES / 2 || fair >= groups - 1;
+        return routine;
     }
 
     private List<Pace.Flight> flights() {
@@ -167,6 +140,7 @@ final class Scene {
                                 lines, line -> List.of(line.from(), line.to(), line.fromNanos(), line.toNanos())))
                 .put("looks", looks.json())
                 .put("heartbeats", ImmutableList.copyOf(heartbeats))
+                .put("bookkeeping", Lists.transform(recorded.names, recorded.types::bookkeepingFields))
                 .put("pace", pace.json())
                 .put("captions", json(captions.all))
                 .put("story", json(captions.listed()))

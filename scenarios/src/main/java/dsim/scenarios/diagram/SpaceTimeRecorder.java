@@ -78,6 +78,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
     int oneIn = 1;
 
     final AppearanceRecorder appearances = new AppearanceRecorder();
+    final DeclaredTypes types = new DeclaredTypes();
     final FailureOnset onset = new FailureOnset();
 
     /** The trail of the first failure; empty if no check has failed. */
@@ -374,7 +375,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
                             Kind.SEND,
                             from,
                             to,
-                            name(identity.type()),
+                            type(identity.type(), event.subject()),
                             textId(event.subject()),
                             (int) identity.number(),
                             sample)));
@@ -405,7 +406,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
         int ending = isLive && isDrop ? waiting.size() - 1 : 0; // a live run drops a datagram as it is sent
         Optional<RecordedEvent> sent = waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.remove(ending));
         if (sent.isEmpty() && filter.equals(EventFilter.ALL) && (oneIn == 1 || !handled.containsKey(from))) {
-            int type = name(MessageTypes.nameOf(event.subject()));
+            int type = type(MessageTypes.nameOf(event.subject()), event.subject());
             int sample = (int) Mix.finish(event.index());
             sent = Optional.of(add(new RecordedEvent(
                     event.timeNanos(), Kind.SEND, from, to, type, textId(event.subject()), 0, sample)));
@@ -466,6 +467,11 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
 
     String text(int id) {
         return isOfProgram.get(id) ? texts.get(id) : EventText.readable(texts.get(id));
+    }
+
+    private int type(String name, Object message) {
+        types.add(name, message);
+        return name(name);
     }
 
     private int name(String name) {

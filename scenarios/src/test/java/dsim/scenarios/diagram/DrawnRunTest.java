@@ -1,14 +1,20 @@
 package dsim.scenarios.diagram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
+import dsim.document.Chart;
+import dsim.document.Series;
 import dsim.document.SpaceTime;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.trail.Trail;
+import dsim.trace.Routine;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;
@@ -34,6 +40,57 @@ class DrawnRunTest {
 
         assertEquals(Optional.of(9_000_000_000L), run.diagram().scene().get("onset"));
         assertEquals(run.diagram(), run.report().document().sections().get(0));
+    }
+
+    private static DrawnRun drawn(String yaml) {
+        return DrawnRun.of(new ScenarioReader(AlgorithmRegistry.ofClassPath())
+                .read("drawn.yaml", yaml)
+                .orThrow());
+    }
+
+    @Test
+    void electionsAreNotRoutineHoweverOftenTheyHappen() {
+        SpaceTime diagram = drawn("{stop: {at: 60s}, network: {loss: 30%}, nodes: {p: {run: bully, count: 7}}}")
+                .diagram();
+
+        assertEquals(
+                List.of("Probe", "ProbeAnswer"),
+                ((List<?>) diagram.scene().get("heartbeats"))
+                        .stream()
+                                .map(type -> diagram.names().get((Integer) type))
+                                .sorted()
+                                .toList());
+    }
+
+    @Test
+    void aTypeInTheTrailIsNotRoutine() {
+        record Beat() implements Routine {}
+        DeclaredTypes types = new DeclaredTypes();
+        types.add("Beat", new Beat());
+        TraceEvent sent =
+                new TraceEvent().set(Kind.SEND, 0, Address.of("a", 1), Address.of("b", 1), new Beat(), 1, 0, "");
+
+        assertTrue(types.isRoutine("Beat", List.of()));
+        assertFalse(types.isRoutine("Beat", List.of(new Trail.Row(0, "", List.of(sent)))));
+    }
+
+    /** Two copies of 16 MiB take 26.8 s at 10 Mbit/s. */
+    @Test
+    void theRaceEndsWhenTheServerHasSentAllCopies() {
+        DrawnRun run = drawn("""
+            stop: {at: 60s}
+            network: {latency: 1ms, tcp: simple}
+            nodes:
+              server: {run: file-transfer, up: {rate: 10Mbit/s, queue: 1h}}
+              client: {run: file-transfer, count: 2}
+            """);
+
+        Series clients = Iterables.getOnlyElement(Iterables.filter(run.result().sections(), Chart.class))
+                .series()
+                .get(0);
+
+        assertEquals(100, Iterables.getLast(clients.y().asList()));
+        assertEquals(26.8, Iterables.getLast(clients.x().asList()), 0.2);
     }
 
     @Test

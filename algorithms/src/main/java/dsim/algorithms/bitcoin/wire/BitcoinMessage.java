@@ -6,6 +6,7 @@ import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
+import dsim.trace.Routine;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -71,7 +72,7 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    record Ping(long nonce) implements BitcoinMessage {
+    record Ping(long nonce) implements BitcoinMessage, Routine {
         @Override
         public String toString() {
             return "ping: nonce " + Long.toHexString(nonce);
@@ -79,7 +80,7 @@ public sealed interface BitcoinMessage {
     }
 
     /** Answers a ping with the same nonce. */
-    record Pong(long nonce) implements BitcoinMessage {
+    record Pong(long nonce) implements BitcoinMessage, Routine {
         @Override
         public String toString() {
             return "pong: nonce " + Long.toHexString(nonce);

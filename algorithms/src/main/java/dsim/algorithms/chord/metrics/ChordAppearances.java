@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordMessage.Body;
+import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Left;
@@ -65,6 +67,11 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
         fingers.on(event);
         keys.on(event);
+        if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof Envelope envelope
+                && envelope.body() instanceof Body.Store store) {
+            return showMove(store, envelope.from(), new Peer(envelope.to(), event.node()));
+        }
         if (event.kind() != TraceEvent.Kind.OBSERVATION && event.kind() != TraceEvent.Kind.CRASH) {
             return ImmutableMap.of();
         }
@@ -79,6 +86,10 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             changed.put(
                     place(linked.self()),
                     of(linked)
+                            .step(
+                                    before == null && isNews
+                                            ? name(linked.self()) + " joins the ring at id " + linked.self()
+                                            : "")
                             .news(
                                     isNews
                                             ? next.map(peer -> name(linked.self()) + " takes " + name(peer)
@@ -104,6 +115,23 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             showAgain(entry.self(), changed);
         }
         return ImmutableMap.copyOf(changed);
+    }
+
+    /** Shows the first key that a member hands over. A client's new value is no move, because its sender does not hold the key. */
+    private ImmutableMap<Address, Appearance> showMove(Body.Store store, Peer from, Peer to) {
+        return store.entries().stream()
+                .filter(entry -> keys.holds(from, entry.id()) && !keys.holds(to, entry.id()))
+                .findFirst()
+                .map(entry -> ImmutableMap.of(
+                        KEY,
+                        ofKey(entry.id())
+                                .step("key " + Peer.text(entry.id()) + " moves from " + name(from) + " (" + from
+                                        + ") to " + name(to) + " (" + to + "), which takes over " + entry.key())))
+                .orElse(ImmutableMap.of());
+    }
+
+    private Appearance ofKey(BigInteger id) {
+        return Appearance.of("key " + label(id)).turn(id.doubleValue() / circle);
     }
 
     private void showAgain(Peer member, Map<Address, Appearance> changed) {
@@ -154,8 +182,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                 .ifPresent(route::add);
         route.forEach(peer -> meet(peer, changed));
         String key = "key " + Peer.text(lookup.id());
-        Appearance mark = Appearance.of("key " + label(lookup.id()))
-                .turn(lookup.id().doubleValue() / circle)
+        Appearance mark = ofKey(lookup.id())
                 .path(route.stream().map(this::place).toList())
                 .news("the lookup of " + key + " goes "
                         + route.stream().map(ChordAppearances::name).collect(Collectors.joining(" → "))

@@ -68,6 +68,10 @@ final class KeyTables implements TraceSink {
         return message instanceof Body.Copy copy ? copy.entries() : ImmutableList.of();
     }
 
+    boolean holds(Peer member, BigInteger id) {
+        return heldBy(member).contains(id);
+    }
+
     private NavigableSet<BigInteger> heldBy(Peer member) {
         return held.computeIfAbsent(member, first -> new TreeSet<>());
     }

@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.actor.Wrapper;
 import dsim.codec.Appended;
 import dsim.trace.Extended;
+import dsim.trace.Routine;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,7 @@ public sealed interface ChordMessage {
                 implements Body {}
 
         /** Asks for members that are closer to an identifier, or for its owner. */
-        record FindOwner(BigInteger id) implements Body {}
+        record FindOwner(BigInteger id) implements Body, Routine {}
 
         /**
          * Answers {@link FindOwner}.
@@ -113,24 +114,25 @@ public sealed interface ChordMessage {
          * @param owners the owner and its successors, if the owner is known
          * @param closer members that precede the identifier, the closest first
          */
-        record Found(ImmutableList<Peer> owners, ImmutableList<Peer> closer) implements Body {}
+        record Found(ImmutableList<Peer> owners, ImmutableList<Peer> closer) implements Body, Routine {}
 
         /**
          * Passes a lookup on: the last member answers the first one directly.
          *
          * @param path the members that have passed it on, without the origin
          */
-        record FindRecursively(BigInteger id, Peer origin, long originCall, ImmutableList<Peer> path) implements Body {}
+        record FindRecursively(BigInteger id, Peer origin, long originCall, ImmutableList<Peer> path)
+                implements Body, Routine {}
 
-        record FoundRecursively(ImmutableList<Peer> owners, ImmutableList<Peer> path) implements Body {}
+        record FoundRecursively(ImmutableList<Peer> owners, ImmutableList<Peer> path) implements Body, Routine {}
 
         /** Asks for the neighbours of a member; also a sign that it is alive. */
-        record GetNeighbours() implements Body {}
+        record GetNeighbours() implements Body, Routine {}
 
-        record Neighbours(Optional<Peer> predecessor, ImmutableList<Peer> successors) implements Body {}
+        record Neighbours(Optional<Peer> predecessor, ImmutableList<Peer> successors) implements Body, Routine {}
 
         /** The sender may be the predecessor of the receiver. */
-        record Notify() implements Body {}
+        record Notify() implements Body, Routine {}
 
         /** The sender leaves: its neighbours get each other. */
         record Leaving(Optional<Peer> predecessor, ImmutableList<Peer> successors) implements Body {}

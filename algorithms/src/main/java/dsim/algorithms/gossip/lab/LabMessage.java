@@ -7,14 +7,21 @@ import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.Liveness;
+import dsim.trace.Bookkeeping;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Messages of the assignment, independent of their texts. {@code peer} is the peer that a message is about, {@code sender} the one
  * that sends it, as far as the text contains them.
  */
-public sealed interface LabMessage {
+public sealed interface LabMessage extends Bookkeeping {
+
+    @Override
+    default List<String> bookkeepingFields() {
+        return List.of("form", "hasDegrees");
+    }
 
     /** The host of addresses that a text does not contain. */
     String UNKNOWN_HOST = "0.0.0.0";
@@ -95,7 +102,13 @@ public sealed interface LabMessage {
      * @param peer the origin
      * @param number as counted by the origin
      */
-    record Gossip(Form form, String text, Address peer, int number) implements LabMessage, GossipCopy {}
+    record Gossip(Form form, String text, Address peer, int number) implements LabMessage, GossipCopy {
+
+        @Override
+        public Object original() {
+            return text;
+        }
+    }
 
     record LivenessRequest(Form form, String time, Address peer) implements LabMessage, Liveness.Request {}
 

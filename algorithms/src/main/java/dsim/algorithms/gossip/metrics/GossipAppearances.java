@@ -1,9 +1,11 @@
 package dsim.algorithms.gossip.metrics;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
+import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
@@ -30,12 +32,20 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
     /** The story follows only so many neighbours of a silent peer, and so many replies that each of them misses. */
     private static final int TOLD_MAX = 3;
 
+    private static final ImmutableList<String> ORDINALS = ImmutableList.of("first", "second", "third");
+
     private static final class Node {
         /** The neighbours of a peer, or the list of a seed. */
         private final Set<Address> peers = new LinkedHashSet<>();
 
         /** The liveness requests to each neighbour since its last reply. */
         private final Map<String, Integer> unanswered = new LinkedHashMap<>();
+
+        /** The gossip message that the peer has forwarded last, and so certainly knows. */
+        private Optional<Object> forwarded = Optional.empty();
+
+        /** Only the first duplicate of a peer gets a step, because a run has thousands. */
+        private boolean hasShownDuplicate;
     }
 
     private final Map<Address, Node> nodes = new HashMap<>();
@@ -68,8 +78,9 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         } else if (kind == TraceEvent.Kind.TIMER
                 && event.subject() instanceof Liveness.Timer timer
                 && timer.countsMisses()) {
-            return ImmutableMap.of(
-                    event.node(), ofPeer(node).news(misses(event.node().host(), node)));
+            return ImmutableMap.of(event.node(), withMisses(event.node().host(), node));
+        } else if (event.subject() instanceof GossipCopy copy && !node.hasShownDuplicate) {
+            return onCopy(event, node, Optional.of(copy.original()));
         } else if (kind == TraceEvent.Kind.OBSERVATION) {
             return onObservation(event.node().host(), node, event.subject())
                     .map(appearance -> ImmutableMap.of(event.node(), appearance))
@@ -105,12 +116,29 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         return Optional.empty();
     }
 
-    private String misses(String name, Node node) {
+    private ImmutableMap<Address, Appearance> onCopy(TraceEvent event, Node node, Optional<Object> message) {
+        if (event.kind() == TraceEvent.Kind.SEND) {
+            node.forwarded = message;
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && node.forwarded.equals(message)) {
+            node.hasShownDuplicate = true;
+            return ImmutableMap.of(
+                    event.node(),
+                    ofPeer(node)
+                            .step(event.node().host() + " stops a duplicate from "
+                                    + event.peer().host() + ", because it already knows this message"));
+        }
+        return ImmutableMap.of();
+    }
+
+    private Appearance withMisses(String name, Node node) {
+        Appearance peer = ofPeer(node);
         return node.unanswered.entrySet().stream()
                 .filter(silent -> silent.getValue() <= TOLD_MAX && follows(name, silent.getKey()))
-                .map(silent -> missed(name, silent.getValue(), silent.getKey()))
                 .findFirst()
-                .orElse("");
+                .map(silent -> peer.step(name + " misses the " + ORDINALS.get(silent.getValue() - 1) + " reply from "
+                                + silent.getKey())
+                        .news(missed(name, silent.getValue(), silent.getKey())))
+                .orElse(peer);
     }
 
     private static String missed(String name, int replies, String silent) {

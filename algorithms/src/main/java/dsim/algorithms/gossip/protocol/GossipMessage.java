@@ -64,6 +64,11 @@ public sealed interface GossipMessage {
      */
     record Rumour(RumourId id, int hops) implements GossipMessage, GossipCopy {
 
+        @Override
+        public Object original() {
+            return id;
+        }
+
         public Rumour {
             if (hops < 1) {
                 throw new IllegalArgumentException("hops must be at least 1, not " + hops);

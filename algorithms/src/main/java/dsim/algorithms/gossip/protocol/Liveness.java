@@ -1,6 +1,7 @@
 package dsim.algorithms.gossip.protocol;
 
 import dsim.actor.Address;
+import dsim.trace.Routine;
 import java.util.Optional;
 
 /** The messages and timers of failure detection, so that one observer can follow dsim's own protocol and the dialects of the lab. */
@@ -9,10 +10,10 @@ public final class Liveness {
     private Liveness() {}
 
     /** Asks a neighbour whether it is alive. */
-    public interface Request {}
+    public interface Request extends Routine {}
 
     /** Answers a {@link Request}. */
-    public interface Reply extends Signed {}
+    public interface Reply extends Signed, Routine {}
 
     /** Tells a seed that a peer is dead. */
     public interface Report extends Signed {}

@@ -3,11 +3,13 @@ package dsim.algorithms.torrent.metrics;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
+import dsim.algorithm.Deployment;
 import dsim.algorithms.torrent.protocol.TransferObservation;
 import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
+import dsim.algorithms.torrent.swarm.SwarmConfig;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,13 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Fills each node with its share of the file, and names seeds and free riders. */
+/** Fills each node with its share of the file, names seeds and free riders, and adds steps for the peers' choices. */
 public final class TransferAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final Set<Address> nodes;
     private final boolean isSwarm;
     private final Map<Address, Joined> joined = new HashMap<>();
     private final Map<Address, Integer> pieces = new HashMap<>();
+    private final Map<Address, PeerDecisions> decisions = new HashMap<>();
 
     private TransferAppearances(List<Address> nodes, boolean isSwarm) {
         this.nodes = new HashSet<>(nodes);
@@ -33,6 +36,15 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
         return new TransferAppearances(peers, true);
     }
 
+    public static TransferAppearances ofSwarmWithDecisions(Deployment<SwarmConfig> run) {
+        TransferAppearances swarm = ofSwarm(run.nodes());
+        run.groups()
+                .forEach(group -> group.nodes()
+                        .forEach(node -> swarm.decisions.put(
+                                node, new PeerDecisions(group.config().peer().selection()))));
+        return swarm;
+    }
+
     public static TransferAppearances ofServer(List<Address> serverAndClients) {
         return new TransferAppearances(serverAndClients, false);
     }
@@ -41,7 +53,7 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
         Address node = event.node();
         if (!(event.subject() instanceof TransferObservation observation) || !nodes.contains(node)) {
-            return ImmutableMap.of();
+            return showDecision(event);
         } else if (observation instanceof Joined start) {
             joined.put(node, start);
             pieces.put(node, start.pieces());
@@ -57,6 +69,19 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
         Appearance now = of(start, pieces.getOrDefault(node, 0));
         return ImmutableMap.of(
                 node, observation instanceof Completed ? now.news(node.host() + " has the whole file") : now);
+    }
+
+    private ImmutableMap<Address, Appearance> showDecision(TraceEvent event) {
+        PeerDecisions peer = decisions.get(event.node());
+        Joined start = joined.get(event.node());
+        if (peer == null || start == null) {
+            return ImmutableMap.of();
+        }
+        int has = pieces.getOrDefault(event.node(), 0);
+        String caption = peer.explain(event, (double) has / (start.pieces() + start.missing()));
+        return caption.isEmpty()
+                ? ImmutableMap.of()
+                : ImmutableMap.of(event.node(), of(start, has).step(caption));
     }
 
     private Appearance of(Joined start, int has) {

@@ -2,6 +2,7 @@ package dsim.algorithms.torrent.protocol;
 
 import dsim.actor.Blob;
 import dsim.actor.ByteString;
+import dsim.trace.Routine;
 
 /** Messages between peers, in the terms of BEP 3. Pieces are numbered from 0; a block is a part of a piece. */
 public sealed interface PeerMessage extends TorrentMessage {
@@ -16,7 +17,7 @@ public sealed interface PeerMessage extends TorrentMessage {
     record Handshake(ByteString infoHash, ByteString peerId) implements PeerMessage {}
 
     /** Has no meaning but to keep the connection open. */
-    record KeepAlive() implements PeerMessage {}
+    record KeepAlive() implements PeerMessage, Routine {}
 
     /** The sender answers no requests until it sends {@link Unchoke}. */
     record Choke() implements PeerMessage {}
@@ -30,7 +31,7 @@ public sealed interface PeerMessage extends TorrentMessage {
     /** The receiver has no pieces that the sender needs. */
     record NotInterested() implements PeerMessage {}
 
-    record Have(int piece) implements PeerMessage {}
+    record Have(int piece) implements PeerMessage, Routine {}
 
     /**
      * All pieces that the sender has. Usually sent once, after the handshakes, unless it has none.
@@ -45,7 +46,7 @@ public sealed interface PeerMessage extends TorrentMessage {
      * @param begin the offset in the piece
      * @param length usually 16 KiB; less at the end of the last piece
      */
-    record Request(int piece, int begin, int length) implements PeerMessage {}
+    record Request(int piece, int begin, int length) implements PeerMessage, Routine {}
 
     /**
      * A block.

@@ -1,13 +1,18 @@
 package dsim.scenarios.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** Steps through the labs as a lecturer would. */
@@ -103,6 +108,102 @@ class StepsIT extends WithVisitor {
         stepUntil(election);
 
         assertEquals(look, visitor.read(election + ".look"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            gossip-lab                   | has joined; originates; duplicate; crashes; first reply; second reply; third reply; declares; removes
+            chord-lab                    | joins; has fingers; moves from; hop 1; hop 2; owns
+            torrent-server-against-peers | rarest first; chokes peer; optimistic unchoke; whole file
+            cristian-lab                 | asks; reply; T + RTT/2; corrects
+            bully-coordinator-collapses  | crashes; ELECTION; OK; p9 times out; p9 is the new coordinator
+            """)
+    void aLabMakesItsPointsWithinThirtyPresses(String lab, String points) throws IOException, InterruptedException {
+        visitor.open("run " + lab);
+
+        String lesson = String.join("\n ", captions(Keys.RIGHT, 30));
+
+        int position = 0;
+        for (String point : Splitter.on("; ").split(points)) {
+            position = lesson.indexOf(" " + point, position);
+            assertTrue(position >= 0, point + " is missing in:\n" + lesson);
+        }
+    }
+
+    /** Two devices make eight attempts of three steps each, and then correct their clocks. */
+    @Test
+    void everyStepStaysReachable() throws IOException, InterruptedException {
+        visitor.open("run cristian-lab");
+        visitor.press("e");
+
+        for (int step = 0; step < 2 * (8 * 3 + 1); step++) {
+            visitor.press(Keys.RIGHT);
+            assertEquals(step + ",1", visitor.read("[drawn().step, drawn().messages.length]"));
+        }
+        visitor.find(".controls [type=checkbox]").click();
+        visitor.press(Keys.LEFT.toString().repeat(29));
+        assertEquals(0, visitor.number("drawn().step"));
+    }
+
+    @Test
+    void nothingBeforeAFailureIsFolded() throws IOException, InterruptedException {
+        visitor.open("run bully-leader-crash --seed 4 --loss 30%");
+
+        visitor.press("r" + Keys.RIGHT.toString().repeat(60));
+
+        assertEquals(59, visitor.number("drawn().step"));
+    }
+
+    @Test
+    void fullScreenShowsTheQuestionAndOffersTheChapters() throws IOException, InterruptedException {
+        visitor.open("run gossip-lab");
+        visitor.press("f");
+        visitor.sees("$('.topic').offsetHeight > 0 && text('.topic').startsWith('A peer crashes.')");
+
+        visitor.all(".chapters option").stream()
+                .filter(option -> option.getText().contains("crashes"))
+                .findFirst()
+                .orElseThrow()
+                .click();
+        visitor.press(Keys.RIGHT);
+
+        assertEquals("85000000000,peer3 crashes", visitor.read("[drawn().nanos, drawn().caption]"));
+    }
+
+    @Test
+    void aCorrectElectionHasNothingRed() throws IOException, InterruptedException {
+        visitor.open(RING);
+
+        for (int step = 0; step < 18; step++) {
+            visitor.press(Keys.RIGHT);
+            assertEquals(0, visitor.number("drawn().nodes.filter(node => node.look.isWrong).length"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gossip-lab", "chord-lab", "bitcoin-lab"})
+    void aBoxOnAPhoneHidesNoNodeAndShowsNoInternals(String lab) throws IOException, InterruptedException {
+        visitor.open("run " + lab);
+        visitor.resize(360);
+
+        for (int step = 0; step < 18; step++) {
+            visitor.press(Keys.RIGHT);
+            assertEquals("", visitor.read("""
+                    drawn().messages.filter(({box, content}, i) => /flaw|call:|body:/.test(content) || (box
+                        ? drawn().nodes.some(({point: [x, y]}) => Math.abs(x - box.x) < box.half && Math.abs(y - box.y) < box.high)
+                        : i === 0 && !text('.contents').includes(content[0]))).map(each => each.identity)"""));
+        }
+    }
+
+    @Test
+    void aPrintedPageIncludesThePicture() throws IOException, InterruptedException {
+        visitor.open(RING);
+
+        visitor.useMedium("print");
+        String shown = visitor.read("[$('.stage').offsetHeight > 100, $('.controls').offsetHeight]");
+        visitor.useMedium("screen");
+
+        assertEquals("true,0", shown);
     }
 
     private List<String> captions(Keys key, int count) {

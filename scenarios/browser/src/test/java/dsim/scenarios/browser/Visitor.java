@@ -109,6 +109,11 @@ final class Visitor implements AutoCloseable {
                 Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     }
 
+    /** Applies the styles of a medium, such as {@code print}. */
+    void useMedium(String medium) {
+        browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", medium));
+    }
+
     /** The value of an expression as a string. It may call {@code $} and {@code text} with a selector, {@code drawn} and {@code visible}. */
     String read(String expression) {
         return String.valueOf(browser.executeScript("""

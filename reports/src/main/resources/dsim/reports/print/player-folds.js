@@ -1,0 +1,39 @@
+// Folds the repetitions among the steps of a long run, so that a reader soon reaches everything that is new.
+
+/** A run with more steps than these is folded. */
+const LESSON_STEPS = 30;
+
+/** Two steps are of one kind if their captions begin with the same five words, apart from nodes and numbers. */
+function kindOf(run, {text}) {
+  const words = text.match(/[\p{L}\d_-]+/gu) ?? [];
+  return words.filter(word => !/\d/.test(word) && !run.positions.has(word)).slice(0, 5).join(' ');
+}
+
+/** A stage, such as a hop of a lookup, is shown together with the step to which it leads. */
+const leadsOn = (steps, i) => steps[i].event < 0 && steps[i + 1]?.at === steps[i].at;
+
+/**
+ * For each step, how often its kind has occurred since the latest fault began or ended. Some steps always count as new: all steps up to a
+ * failure, the steps in which a node gains a role, and the last step.
+ */
+function countRepetitions(run, steps) {
+  const faults = run.spans.filter(span => !span.node).flatMap(span => [span.from, span.to]).sort((a, b) => a - b);
+  const roles = new Set(run.spans.filter(span => span.node).map(span => `${span.node} ${span.from}`));
+  const failure = run.marks.findLast(mark => mark.isFailure)?.at ?? -1, seen = new Map();
+  const counts = steps.map((step, i) => {
+    const key = `${first(faults.length, k => faults[k] > step.at)} ${kindOf(run, step)}`, count = seen.get(key) ?? 0;
+    const gainsRole = run.isLocal(step.event) && roles.has(`${run.nodes[run.node[step.event]]} ${step.at}`);
+    seen.set(key, count + 1);
+    return step.at <= failure || gainsRole || i === steps.length - 1 ? 0 : count;
+  });
+  for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i)) counts[i] = counts[i + 1];
+  return counts;
+}
+
+/** The positions of the steps that are not folded: the first of each kind, then the second, and so on, while the lesson has room. */
+function findLesson(run, steps) {
+  const counts = countRepetitions(run, steps), positions = [...steps.keys()];
+  const shown = new Set([...positions].sort((a, b) => counts[a] - counts[b]).filter((i, rank) => rank < LESSON_STEPS || !counts[i]));
+  for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i) && !shown.has(i + 1)) shown.delete(i);
+  return positions.filter(i => shown.has(i));
+}
