@@ -329,15 +329,15 @@ class PictureIT {
         assertTrue(texts(seen.get(0)).contains("text\tHELLO, <B>YOU</B> (ALL: [1])\ncut bytes\t0"), seen.toString());
     }
 
-    /** The client connects three times, and each connection counts its messages from 1. */
+    /** The client connects three times, and the numbers of the messages go on from one connection to the next. */
     @Test
     void numbersTheMessagesOfLaterConnections() throws Exception {
         run("bitcoin-lab");
 
         List<String> messages = texts(open("(press('0'), visible().messages)").get(0));
 
-        assertEquals(3, Collections.frequency(messages, "peer->client Version#1"), messages.toString());
-        assertEquals(3, Collections.frequency(messages, "peer->client Other#2"), messages.toString());
+        assertEquals(1, Collections.frequency(messages, "peer->client Version#3"), messages.toString());
+        assertEquals(1, Collections.frequency(messages, "peer->client Other#6"), messages.toString());
     }
 
     @Test
