@@ -147,8 +147,8 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         if (!member.isLive()) {
             return labelled.apply("was leading");
         } else if (leadership.holders().size() > 1) {
-            return labelled.apply("one of " + leadership.holders().size() + " leaders")
-                    .wrong("leads beside another leader");
+            Appearance rival = labelled.apply("one of " + leadership.holders().size() + " leaders");
+            return highestAbove(member.self()).isEmpty() ? rival : rival.wrong("leads beside another leader");
         }
         return highestAbove(member.self())
                 .map(other -> labelled.apply("leader, but " + other.node().host() + " outranks it")
