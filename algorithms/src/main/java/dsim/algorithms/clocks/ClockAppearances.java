@@ -39,6 +39,11 @@ final class ClockAppearances implements Function<TraceEvent, Map<Address, Appear
         Address node = event.node();
         if (event.kind() == TraceEvent.Kind.CRASH) {
             offsets.remove(node);
+        } else if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof CristianMessage.TimeRequest) {
+            return step(node, " asks " + event.peer().host() + " for the time");
+        } else if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof CristianMessage.TimeReply reply) {
+            return step(node, " receives the reply T = " + ClockText.timeOfDay(reply.clock()));
         } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             if (reading.isTrueTimeKnown()) {
@@ -61,6 +66,12 @@ final class ClockAppearances implements Function<TraceEvent, Map<Address, Appear
                             .pointer(estimate.server()));
         }
         return ImmutableMap.of();
+    }
+
+    private ImmutableMap<Address, Appearance> step(Address node, String action) {
+        Long offset = offsets.get(node);
+        Appearance now = offset == null ? Appearance.of("") : of(offset);
+        return nodes.contains(node) ? ImmutableMap.of(node, now.step(node.host() + action)) : ImmutableMap.of();
     }
 
     private ImmutableMap<Address, Appearance> show(Address node, long offset) {

@@ -66,15 +66,10 @@ final class ClockNarration {
         };
     }
 
-    /** The narration of Cristian's client: each request, its reply, and the estimate with its formula. */
+    /** The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live round trip. */
     static Optional<String> ofCristian(TraceEvent event) {
         String node = event.node().host();
-        if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof CristianMessage.TimeRequest) {
-            return Optional.of(node + " asks " + event.peer().host() + " for the time");
-        } else if (event.kind() == TraceEvent.Kind.DELIVER
-                && event.subject() instanceof CristianMessage.TimeReply reply) {
-            return Optional.of(node + " receives the reply T = " + ClockText.timeOfDay(reply.clock()));
-        } else if (event.subject() instanceof Estimated estimate) {
+        if (event.subject() instanceof Estimated estimate) {
             return Optional.of(node + " computes T + RTT/2 = " + ClockText.timeOfDay(estimate.serverClock()) + " + "
                     + ClockText.span(estimate.roundTrip().toNanos()) + " / 2, and estimates that "
                     + estimate.server().name() + " is "
