@@ -14,7 +14,7 @@ nodes:
     count: 16
     start: {every: 3s}
     # With few successors, a lookup needs the fingers. The timeout lets TCP repeat a lost segment several times.
-    params: {transport: stream, bits: 8, identifiers: random, successors: 2, answer-within: 10s, stabilise-every: 1s..3s}
+    params: {transport: stream, bits: 8, identifiers: random, successors: 2, answer-within: 10s, stabilise-every: 1s..3s, tries: 3}
 
 workload:
   - {at: 12s, do: put, node: n1, else: {running: n}, key: apple, value: red}

@@ -72,7 +72,8 @@ final class SimulatedRing {
                 new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
                 ChordConfig.Refresh.IN_TURN,
                 ChordConfig.Bug.NONE,
-                true);
+                true,
+                1);
         ActorFactory<ChordMessage, Timer> factory =
                 ChordNode.factory(new GroupContext<>("n", config, ImmutableMap.of("n", nodes), ImmutableMap.of()));
         simulation.network(key -> Network.builder(nodes.size(), Link.of(Latency.constant(Duration.ofMillis(1))))

@@ -150,6 +150,7 @@ class ChordNumbersTest {
                 "faults=[{at: 40s, crash: n6}]",
                 "faults=[{at: 10s, crash: n1}]",
                 "faults=[{at: 10s, for: 10s, crash: n1}]",
+                "faults=[{at: 4s, for: 1s, crash: n1}]",
                 "nodes.n6.start=110s"
             })
     void theLabAsksARunningMember(String change) {

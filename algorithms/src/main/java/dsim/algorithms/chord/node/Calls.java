@@ -106,6 +106,11 @@ public final class Calls {
         return number;
     }
 
+    /** Runs a task after the time for which a request waits, unless {@link #clear} comes first. */
+    void afterTimeout(Runnable task) {
+        await(context.self(), answerWithin, answer -> {}, task);
+    }
+
     void answer(Address to, Peer from, Envelope request, Body answer) {
         Envelope envelope = new Envelope(request.from().id(), from, -request.call(), answer);
         if (to.equals(context.self())) {

@@ -63,7 +63,14 @@ public record ChordConfig(
         @Param(
                 value = "after a failure, copies return to their owners, and newcomers try other nodes",
                 byDefault = "true")
-        boolean recover) {
+        boolean recover,
+
+        @Param(
+                value = "lookups per request, until one finds an owner; not for classroom nodes",
+                byDefault = "1",
+                min = "1",
+                max = "100")
+        int tries) {
 
     public enum Bug {
         NONE,

@@ -227,7 +227,8 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     private void perform(Action action, Consumer<Performed> onAnswer) {
-        new ClientRequests(config, calls, members.get(0).self, this::search)
+        new ClientRequests(
+                        config, calls, members.get(0).self, (id, onResult) -> searchOwner(id, config.tries(), onResult))
                 .perform(action, history.begin(action, onAnswer));
     }
 
@@ -237,6 +238,17 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                         && (request.to().equals(Envelope.ANY) || request.to().equals(member.self.id())))
                 .findFirst()
                 .ifPresentOrElse(member -> member.onRequest(request, onAnswer), onSilence);
+    }
+
+    /** Repeats a failed lookup after one timeout, in which the members notice a silent neighbour. */
+    private void searchOwner(BigInteger id, int tries, Consumer<LookupResult> onResult) {
+        search(id, found -> {
+            if (found.owner().isEmpty() && tries > 1) {
+                calls.afterTimeout(() -> searchOwner(id, tries - 1, onResult));
+            } else {
+                onResult.accept(found);
+            }
+        });
     }
 
     private void search(BigInteger id, Consumer<LookupResult> onResult) {

@@ -51,7 +51,8 @@ class MemberTest {
                 new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
                 ChordConfig.Refresh.IN_TURN,
                 ChordConfig.Bug.NONE,
-                true);
+                true,
+                1);
     }
 
     private static List<Member> ring(int bits, int... ids) {
