@@ -73,6 +73,7 @@ public final class Gossip implements AlgorithmProvider {
                 .with(GossipMetrics.ofLinks())
                 .revision(2, "with misses: 1, a neighbour that answers before the next request is alive")
                 .revision(3, "the list of a crashed seed does not count", "seeds.wrong-degrees", "gossip.false-deaths")
+                .revision(4, "times of detection are exact", "gossip.detection")
                 .observedTheory(GossipTheory::of)
                 .narrator(GossipNarration.SENTENCES)
                 .build();

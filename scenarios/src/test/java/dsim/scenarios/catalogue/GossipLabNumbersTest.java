@@ -70,7 +70,7 @@ class GossipLabNumbersTest {
     void threeMissedRepliesAreReported() {
         small("nodes.peer.count=2")
                 .hasVerdict("pass")
-                .has("/metrics/gossip.detection", 131.08 - 85, 0.05)
+                .has("/metrics/gossip.detection", 131.08 - 85)
                 .has("/metrics/gossip.false-deaths", 0)
                 .prints("131.1 s, peer2 has missed 3 replies from peer1", "seed1 removes peer1");
     }
@@ -78,7 +78,7 @@ class GossipLabNumbersTest {
     @Test
     void aRestartedPeerCanCrashAgain() {
         small("nodes.peer.count=2", "faults=[{at: 35s, for: 1s, crash: peer1}, {at: 85s, crash: peer1}]")
-                .has("/metrics/gossip.detection", 131.08 - 85, 0.05);
+                .has("/metrics/gossip.detection", 131.08 - 85);
     }
 
     /** Of the six pairs of a sender and a receiver, only two do not need peer3. */

@@ -68,7 +68,7 @@ public final class Lab {
                 .revision(5, PORT_CORRECTION)
                 .revision(
                         6,
-                        "a peer that has restarted can crash again",
+                        "a peer that has restarted can crash again, and times of detection are exact",
                         "dead-reported",
                         "no-unreported-deaths",
                         "gossip.detection",

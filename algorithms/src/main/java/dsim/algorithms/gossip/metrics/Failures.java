@@ -11,13 +11,14 @@ import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.HdrHistogram.Histogram;
 
 /**
  * The crashes of peers, and what the failure detectors of their neighbours reported. Live, only peers of this process count:
@@ -25,7 +26,6 @@ import org.HdrHistogram.Histogram;
  */
 final class Failures implements TraceSink {
 
-    private static final int DIGITS = 3;
     private static final double NANOS = 1e9;
 
     /** A live peer that a neighbour declared dead. */
@@ -36,7 +36,7 @@ final class Failures implements TraceSink {
     private final Set<PeerId> detected = new HashSet<>();
     private final Set<PeerId> joinedHere = new HashSet<>();
     private final Map<Address, PeerId> unreported = new LinkedHashMap<>();
-    private final Histogram detectionNanos = new Histogram(DIGITS);
+    private final List<Long> detectionNanos = new ArrayList<>();
     private long falseDeaths;
     private Optional<FalseDeath> firstFalseDeath = Optional.empty();
     private long changes;
@@ -94,7 +94,7 @@ final class Failures implements TraceSink {
         detected.add(peer);
         Long crashed = crashedAtNanos.get(peer);
         if (crashed != null) {
-            detectionNanos.recordValue(event.timeNanos() - crashed);
+            detectionNanos.add(event.timeNanos() - crashed);
         } else if (joinedHere.contains(peer)) {
             falseDeaths++;
             firstFalseDeath = firstFalseDeath.or(() -> Optional.of(new FalseDeath(event.node(), peer)));
@@ -136,23 +136,30 @@ final class Failures implements TraceSink {
         return unreported;
     }
 
-    /** Time in seconds from a crash to its detection by each neighbour, to three digits; the value is the longest. */
+    /** Time in seconds from a crash to its detection by each neighbour; the value is the longest. */
     Measurement detection() {
-        return detectionNanos.getTotalCount() == 0
+        List<Long> sorted = detectionNanos.stream().sorted().toList();
+        int count = sorted.size();
+        return count == 0
                 ? Measurement.NONE
                 : Measurement.of(
-                        detectionNanos.getTotalCount(),
-                        detectionNanos.getMaxValue() / NANOS,
+                        count,
+                        sorted.get(count - 1) / NANOS,
                         ImmutableMap.of(
-                                "min", detectionNanos.getMinValue() / NANOS,
-                                "mean", detectionNanos.getMean() / NANOS,
-                                "p50", detectionNanos.getValueAtPercentile(50) / NANOS,
-                                "max", detectionNanos.getMaxValue() / NANOS));
+                                "min", sorted.get(0) / NANOS,
+                                "mean",
+                                        sorted.stream()
+                                                        .mapToLong(Long::longValue)
+                                                        .sum()
+                                                / NANOS
+                                                / count,
+                                "p50", sorted.get((count - 1) / 2) / NANOS,
+                                "max", sorted.get(count - 1) / NANOS));
     }
 
     /** Number of live neighbours that were declared dead, because of loss, delay, partitions or pauses. */
     Measurement falseDeaths() {
-        long correct = detectionNanos.getTotalCount();
+        long correct = detectionNanos.size();
         return linked.isEmpty()
                 ? Measurement.NONE
                 : Measurement.of(
