@@ -45,6 +45,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .summary("leader election on a fault-free ring: only the highest id gets round (Chang, Roberts 1979)")
                 .tolerates((config, nodes) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK))
                 .assumes("no message is lost and no node crashes")
+                .revision(2, "a node that starts late is not the initial leader")
                 .with(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))

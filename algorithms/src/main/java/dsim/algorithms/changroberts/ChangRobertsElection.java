@@ -12,6 +12,7 @@ import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.KnownLeader;
 import dsim.algorithms.election.ProcessId;
+import java.util.Optional;
 
 /**
  * Leader election on a one-way ring: each node sends its own id round and forwards only higher ids, so that only the highest
@@ -64,7 +65,12 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
     public void onStart() {
         context.emit(new Joined(self, electorate.order()));
         if (config.initialLeader() == InitialLeader.HIGHEST) {
-            leader.accept(electorate.highest().id());
+            Optional<ProcessId> assumed = electorate.initialLeaderOf(self);
+            if (assumed.isPresent()) {
+                leader.accept(assumed.get());
+            } else if (electorate.startsLast(self)) {
+                elect(); // an earlier election would be lost at a gap in the ring
+            }
         } else if (config.options().electOnStart()) {
             elect();
         }
@@ -88,6 +94,9 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
             leader.accept(self);
             context.send(next, new Coordinator(self));
         } else if (electorate.order().isAbove(candidate, self)) {
+            if (leader.isSelf()) {
+                leader.startElection(); // a higher node has joined
+            }
             participates = true;
             context.send(next, new Election(candidate));
         } else if (!participates) {

@@ -24,7 +24,9 @@ class ElectionLabNumbersTest {
                 .hasVerdict("pass")
                 .sends(Map.of("Election", 1, "Ok", 1, "Coordinator", 1 + 2 + 3 + 4))
                 .has("/metrics/messages.dropped", 0)
-                .prints("5 elections cost 12 messages");
+                .prints("5 elections cost 12 messages")
+                .printsWith(
+                        "--details", "= 12 (ELECTION 1; OK 1; COORDINATOR 10)", "from 10 (rising", "to 50 (falling");
         assertFalse(run.json().get("answer").toString().contains("format"));
     }
 
@@ -81,6 +83,7 @@ class ElectionLabNumbersTest {
                 .has("/metrics/messages.dropped", 0)
                 .has("/metrics/election.duration", (2 * n - 1) * millis / 1e3)
                 .has("/elections/0/starters", 1)
+                .has("/elections/0/duration", (2 * n - 1) * millis / 1e3)
                 .prints(
                         "p" + n + " leads",
                         2 * n + " messages (" + n + " ELECTION, " + n + " COORDINATOR)",
@@ -105,6 +108,20 @@ class ElectionLabNumbersTest {
     void theLeaderMustBeAliveAtTheEnd(String crashed, String verdict) {
         WorkedExample.of(directory, "ring-process-five-starts", "faults=[{at: 3s, crash: " + crashed + "}]")
                 .hasVerdict(verdict);
+    }
+
+    /** The ring is complete at 3 s. The candidacy of p4 and its announcement then take four hops of 10 ms each. */
+    @Test
+    void changRobertsElectsALateJoinerOnceTheRingIsComplete() throws IOException {
+        WorkedExample.ofText(directory, """
+        stop: {at: 5s}
+        network: {latency: 10ms}
+        nodes: {p: {run: chang-roberts, count: 4, start: {every: 1s}, params: {initial-leader: highest}}}
+        expect: [{always: at-most-one-leader}, {finally: leader-agreed}]
+        """)
+                .hasVerdict("pass")
+                .sends(Map.of("Election", 4, "Coordinator", 4))
+                .prints("3.040 s p4 leads");
     }
 
     /** p2, p3 and p4 ask 3 + 2 + 1 nodes, and get 2 + 1 answers. p4 is asked at 1.01 s, and waits 1.5 s for p5. */
