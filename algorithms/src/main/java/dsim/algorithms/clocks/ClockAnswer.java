@@ -161,7 +161,7 @@ final class ClockAnswer implements ReportObserver {
                     + ClockText.span(offsetsAtEnd().map(Math::abs).max().orElseThrow()) + " off the true time.";
         }
         if (hasHandshakes && hasBounds()) {
-            return "A claimed bound is RTT/2 plus the time that connecting took.";
+            return "The textbook's bound is RTT/2. A claimed bound adds the time that connecting took.";
         }
         return hasMaster && hasBounds()
                 ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."

@@ -1,6 +1,8 @@
 package dsim.algorithms.clocks;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multiset;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
@@ -56,9 +58,16 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
             @Param(value = "clock correction method", byDefault = "step")
             Adjustment adjust,
 
-            CourseFormat format) {}
+            CourseFormat format,
+
+            @Param(
+                    value = "whether a report that crosses its correction is discarded",
+                    byDefault = "true",
+                    hidden = true)
+            boolean countOnce) {}
 
     private static final Duration NOTICEABLE = Duration.ofSeconds(1);
+    private static final String CROSSED = "its report does not show the last correction yet";
 
     /** No clock gains more than a tenth of the time that passes. */
     private static final int DRIFT_SHARE = 10;
@@ -91,6 +100,12 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
     /** The slaves of which a report was discarded since they last confirmed a time. */
     private final Set<Address> excused = new HashSet<>();
 
+    /** Second dialect: each slave, once for each question that it has not answered yet. */
+    private final Multiset<Address> asked = HashMultiset.create();
+
+    /** The unanswered questions that were asked before a correction. TCP keeps the order, so their answers arrive first. */
+    private final Multiset<Address> askedTooEarly = HashMultiset.create();
+
     public CourseMaster(GroupContext<Config> group, Context<CourseMessage, Timer> context) {
         this.config = group.config();
         this.context = context;
@@ -111,7 +126,21 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         } else if (message instanceof ClockReport report) {
             onReport(from, report.clock());
         } else if (message instanceof OffsetReport report) {
-            onOffset(from, Duration.ofSeconds(report.seconds()));
+            onAnswer(from, Duration.ofSeconds(report.seconds()));
+        }
+    }
+
+    private void ask(Address slave) {
+        asked.add(slave);
+        context.send(slave, new AskOffset(context.now()));
+    }
+
+    private void onAnswer(Address slave, Duration offset) {
+        asked.remove(slave);
+        if (askedTooEarly.remove(slave)) {
+            context.emit(new Discarded(slave, CROSSED));
+        } else {
+            onOffset(slave, offset);
         }
     }
 
@@ -125,7 +154,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
             unconfirmed.remove(slave);
             excused.remove(slave);
         } else if (excused.add(slave)) {
-            context.emit(new Discarded(slave, "its report does not show the last correction yet"));
+            context.emit(new Discarded(slave, CROSSED));
             return;
         }
         onOffset(slave, Duration.between(context.now(), reading));
@@ -157,6 +186,8 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         ignored.remove(slave);
         unconfirmed.remove(slave);
         excused.remove(slave);
+        asked.setCount(slave, 0);
+        askedTooEarly.setCount(slave, 0);
     }
 
     private void round() {
@@ -170,9 +201,8 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
                             ? new AddSeconds(mean.minus(offset).toSeconds())
                             : new SetTo(context.now().plus(mean))));
             if (config.average() == Average.CORRECT) {
-                if (config.format().dialect() == CourseFormat.Dialect.REPORT) {
-                    SentTime sent = new SentTime(context.now().plus(mean), context.uptime());
-                    offsets.keySet().forEach(slave -> unconfirmed.put(slave, sent));
+                if (config.countOnce()) {
+                    expectCrossingReports(mean);
                 }
                 clock.correct(mean);
                 offsets.clear();
@@ -181,6 +211,16 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         if (config.format().dialect() == CourseFormat.Dialect.ASK) {
             context.setTimer(Timer.ASK, config.every().dividedBy(2));
         }
+    }
+
+    private void expectCrossingReports(Duration mean) {
+        offsets.forEach((slave, offset) -> {
+            if (config.format().dialect() == CourseFormat.Dialect.REPORT) {
+                unconfirmed.put(slave, new SentTime(context.now().plus(mean), context.uptime()));
+            } else if (!offset.isZero()) {
+                askedTooEarly.setCount(slave, asked.count(slave));
+            }
+        });
     }
 
     private Duration average() {
@@ -199,7 +239,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
     public void onTimer(Timer timer) {
         switch (timer) {
             case ROUND -> round();
-            case ASK -> slaves.forEach(slave -> context.send(slave, new AskOffset(context.now())));
+            case ASK -> slaves.forEach(this::ask);
             case SAMPLE -> clock.sample();
             case SLEW -> clock.slew();
         }

@@ -52,6 +52,10 @@ final class CristianWorking implements TraceSink {
                         "",
                         "round trip",
                         row -> ClockText.span(row.getValue().roundTrip().toNanos()))
+                .numbers(
+                        "",
+                        "RTT/2",
+                        row -> ClockText.span(row.getValue().roundTrip().toNanos() / 2))
                 .words(
                         "estimate",
                         "T + RTT/2",

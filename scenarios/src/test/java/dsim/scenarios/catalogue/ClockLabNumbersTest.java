@@ -31,8 +31,8 @@ class ClockLabNumbersTest {
     @Test
     void cristianErrsByHalfOfTheAsymmetry() {
         String[] working = {
-            "phone 00:00:00.220000 120 ms 00:00:00.280000 +40 ms",
-            "laptop 00:00:01.200000 800 ms 00:00:01.600000 0 s",
+            "phone 00:00:00.220000 120 ms 60 ms 00:00:00.280000 +40 ms",
+            "laptop 00:00:01.200000 800 ms 400 ms 00:00:01.600000 0 s",
             "phone +120 s -119.96 s +40 ms 180 ms",
             "laptop -45 s +45 s 0 s 1.2 s",
             "up to 40 ms."
@@ -67,7 +67,21 @@ class ClockLabNumbersTest {
           - {delay: {message: "server->c TimeReply#3", by: 30ms}}
         """)
                 .has("/metrics/clock.error", 0)
-                .prints("c 00:00:01.080000 20 ms 00:00:01.090000 +1 s", "c +3 s -2 s +1 s 6 ms");
+                .prints("c 00:00:01.080000 20 ms 10 ms 00:00:01.090000 +1 s", "c +3 s -2 s +1 s 6 ms");
+    }
+
+    /** The round trip takes 20 ms. Either the first attempt of each device is accurate enough, or none of its eight attempts. */
+    @ParameterizedTest
+    @CsvSource({"10ms, 1", "9ms, 8"})
+    void theAccuracyLimitsHalfOfTheRoundTrip(String accuracy, int attempts) {
+        WorkedExample.of(
+                        directory,
+                        "cristian-lab",
+                        "network.latency=10ms",
+                        "stop={at: 5s}",
+                        "nodes.phone.params.accuracy=" + accuracy,
+                        "nodes.laptop.params.accuracy=" + accuracy)
+                .sends(Map.of("TimeRequest", 2 * attempts));
     }
 
     /** The server answers at once, but the client notices its connection only after a pause, as on a busy machine. */
@@ -132,6 +146,30 @@ class ClockLabNumbersTest {
         twoClocks("nodes.slave.clock.offset=" + offsetMillis + "ms", "nodes.slave.start.at=" + startMillis + "ms")
                 .hasVerdict("pass")
                 .has("/metrics/clock.offset/master", (offsetMillis - 50) / 2.0);
+    }
+
+    /** The slave seems 40 s ahead, so both clocks move by 20 s. In short rounds, answers are under way when the correction leaves. */
+    @ParameterizedTest
+    @CsvSource({"2s", "150ms", "30ms"})
+    void anAnswerThatCrossesItsCorrectionCountsOnce(String round) throws IOException {
+        twoClocks(
+                        "nodes.master.params={dialect: ask, every: " + round + "}",
+                        "nodes.slave.params.dialect=ask",
+                        "nodes.slave.clock.offset=40s",
+                        "stop.at=4s")
+                .hasVerdict("pass")
+                .has("/metrics/clock.offset/master", 20_000)
+                .has("/metrics/clock.offset/slave", 20_000);
+    }
+
+    /** Stored runs replay with this parameter. The slave seems 8 s ahead, and its three reports move the master by 4, 2 and 1 s. */
+    @Test
+    void anEarlierMasterCountsEveryReport() throws IOException {
+        twoClocks(
+                        "nodes.slave.clock.offset=8050ms",
+                        "nodes.slave.params.adjust=none",
+                        "nodes.master.params.count-once=false")
+                .has("/metrics/clock.offset/master", 7000);
     }
 
     /** The slave seems 8 s ahead. The master moves by 4 s, discards one report, and moves by 2 s. */

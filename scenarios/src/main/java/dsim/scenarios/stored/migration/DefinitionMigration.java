@@ -31,6 +31,7 @@ public final class DefinitionMigration {
 
     private static final ImmutableList<EarlierBehaviour> EARLIER_BEHAVIOURS = ImmutableList.of(
             new EarlierBehaviour("arbitrage", 4, "beyond-rounding: false"),
+            new EarlierBehaviour("berkeley-master", 2, "count-once: false"),
             new EarlierBehaviour("berkeley-slave", 2, "connect-first: false"),
             new EarlierBehaviour("chord", 6, "recover: false"),
             new EarlierBehaviour("cristian", 5, "connect-first: false"));
