@@ -86,7 +86,9 @@ final class ClockAnswer implements ReportObserver {
             return ImmutableList.of();
         }
         Table errors = table();
-        Table working = round.hasRound() ? withErrors(round.columns()) : withErrors(estimates.columns());
+        Table working = round.hasRound()
+                ? withErrors(round.columns(), "error at the end")
+                : withErrors(estimates.columns(), "final error");
         Answer answer = Answer.of(
                 uncorrected.inWords().map(clause -> clause + ".").orElse(""),
                 round.averageInWords(),
@@ -124,16 +126,14 @@ final class ClockAnswer implements ReportObserver {
                         table.rows().subList(0, CLOCKS_MAX));
     }
 
-    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
+    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working, String heading) {
         if (!isTrueTimeKnown()) {
             return working.build();
         }
         Map<String, String> errors = new HashMap<>();
         last.forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
         return working.numbers(
-                        "",
-                        "error at the end",
-                        row -> errors.getOrDefault(row.getKey().host(), "–"))
+                        "", heading, row -> errors.getOrDefault(row.getKey().host(), "–"))
                 .build();
     }
 

@@ -83,7 +83,7 @@ class ElectionLabNumbersTest {
                 .has("/metrics/messages.dropped", 0)
                 .has("/metrics/election.duration", (2 * n - 1) * millis / 1e3)
                 .has("/elections/0/starters", 1)
-                .has("/elections/0/duration", (2 * n - 1) * millis / 1e3)
+                .has("/elections/0/duration", 1e6 * millis * (2 * n - 1))
                 .prints(
                         "p" + n + " leads",
                         2 * n + " messages (" + n + " ELECTION, " + n + " COORDINATOR)",
