@@ -214,7 +214,11 @@ public final class HtmlPrinter {
     /** Whether the lines of a chart would be single points above one value of x. The report's tables show such numbers better. */
     private static boolean hasOnePosition(Chart chart) {
         Set<Double> positions = new HashSet<>();
-        chart.series().forEach(series -> positions.addAll(series.x().asList()));
+        for (Series series : chart.series()) {
+            for (int i = 0; i < series.x().length(); i++) {
+                positions.add(series.x().get(i));
+            }
+        }
         return positions.size() == 1
                 && chart.series().stream()
                         .anyMatch(series ->
