@@ -34,7 +34,7 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class SpaceTimePage {
 
-    private static final Pattern INDENT_OR_COMMENT = Pattern.compile("(?m)^ *(//|/?[*]).*\n|^ +");
+    private static final Pattern INDENT_OR_COMMENT = Pattern.compile("(?m)^ *(//|/?[*]).*\n|^ +| // .*");
 
     /** The parts of the script, which {@code spacetime.js} puts together. */
     private static final ImmutableList<String> SCRIPTS = ImmutableList.of(
@@ -166,7 +166,7 @@ public final class SpaceTimePage {
         return compact(resource("figures.js"));
     }
 
-    /** A script without indents and lines of comments. */
+    /** A script without indents and comments. Its strings must not contain two slashes between spaces. */
     public static String compact(String script) {
         return INDENT_OR_COMMENT.matcher(script).replaceAll("");
     }
