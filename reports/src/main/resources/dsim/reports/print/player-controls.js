@@ -9,6 +9,13 @@ function createControls(root, act) {
   button('‹ Back', 'the previous step (key ←)', () => act.step(-1));
   button('Next ›', 'the next step (key →)', () => act.step(1));
   button('»', 'the next chapter (key .)', () => act.jump(1)).setAttribute('aria-label', 'Next chapter');
+  const clock = make('span', row, {className: 'clock', title: 'the time in the run'});
+  const track = make('div', row, {className: 'track'});
+  const marks = make('div', track, {className: 'marks'});
+  const scrubber = make('input', track, {type: 'range', min: 0, step: 'any', oninput: () => act.scrub(Number(scrubber.value))});
+  scrubber.setAttribute('aria-label', 'Time');
+  const speed = make('select', row, {title: 'speed (keys - and +)'});
+  SPEEDS.forEach(factor => make('option', speed, {value: factor, textContent: factor + '×', selected: factor === 1}));
   const unfold = make('label', row, {title: 'also stop at steps that repeat earlier steps (key e)'});
   const everyStep = make('input', unfold, {type: 'checkbox', onchange: () => act.refold()});
   unfold.append(' Every step');
@@ -18,13 +25,6 @@ function createControls(root, act) {
     chapters.blur(); // the arrow keys step again
   }});
   chapters.setAttribute('aria-label', 'Chapters');
-  const clock = make('span', row, {className: 'clock', title: 'the time in the run'});
-  const track = make('div', row, {className: 'track'});
-  const marks = make('div', track, {className: 'marks'});
-  const scrubber = make('input', track, {type: 'range', min: 0, step: 'any', oninput: () => act.scrub(Number(scrubber.value))});
-  scrubber.setAttribute('aria-label', 'Time');
-  const speed = make('select', row, {title: 'speed (keys - and +)'});
-  SPEEDS.forEach(factor => make('option', speed, {value: factor, textContent: factor + '×', selected: factor === 1}));
   button('Full screen', 'only the picture, for a lecture (key f)', act.present).hidden = !document.fullscreenEnabled;
 
   const changeSpeed = by => speed.selectedIndex = Math.max(0, Math.min(SPEEDS.length - 1, speed.selectedIndex + by));
