@@ -29,7 +29,9 @@ public record CheckDefinition<C>(
         /** If another algorithm of the scenario has a check of the same name, the name means that other check. */
         GIVES_WAY,
         /** A fault causes the condition, which may end with the fault. A deadline that random faults move beyond that end cannot fail. */
-        TEMPORARY
+        TEMPORARY,
+        /** The condition relies on the scenario's network, so a live run on TCP cannot test it. Internal: may change in any release. */
+        NEEDS_NETWORK
     }
 
     /** A check without traits. */

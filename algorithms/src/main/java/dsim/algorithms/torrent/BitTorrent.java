@@ -184,7 +184,8 @@ public final class BitTorrent implements AlgorithmProvider {
                                 + " has the file earlier than the bandwidths allow."
                                 + " The check is vacuous if no download has finished",
                         run -> new LowerBound(distribution.apply(run)),
-                        Trait.INVARIANT)
+                        Trait.INVARIANT,
+                        Trait.NEEDS_NETWORK)
                 .metric(DOWNLOADS.metric(
                         "distribution.time",
                         SECONDS,

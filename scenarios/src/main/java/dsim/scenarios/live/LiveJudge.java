@@ -64,7 +64,7 @@ final class LiveJudge {
         this.firstRandomFault = written.faults().entries().size();
         this.scenario = plan.isAsPlanned() ? written.withDrawnFaults().withDrawnRequests() : written;
         // Events call the nodes by their names, so the parameters that checks read must do so too.
-        Scenario named = plan.scenario(registry, ImmutableMap.of());
+        Scenario named = RealTcp.applied(plan.scenario(registry, ImmutableMap.of()));
         this.evaluator = plan.isAsPlanned()
                 ? RunEvaluator.asPlanned(named.withDrawnFaults().withDrawnRequests())
                 : new RunEvaluator(named);
@@ -139,7 +139,7 @@ final class LiveJudge {
                 faults(),
                 firstRandomFault,
                 end.failures().stream().findFirst().map(LiveJudge::abort));
-        RunResult judged = excused(result);
+        RunResult judged = RealTcp.excuse(excused(result));
         boolean isWhole = findings.isPresent();
         return new LiveResult(
                 trail.filter(any -> isWhole)

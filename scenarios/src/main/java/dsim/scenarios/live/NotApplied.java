@@ -15,7 +15,7 @@ final class NotApplied {
         if (!plan.hasNetwork() && !scenario.groups().stream().allMatch(LivePlan::usesTcp)) {
             parts.put("network", "the scenario's network (add --with-network)");
         } else if (scenario.groups().stream().anyMatch(LivePlan::usesTcp)) {
-            parts.put("network", "the scenario's network on TCP");
+            parts.put("network", "the scenario's network and bandwidths on TCP");
         }
         if (!areOffsetsApplied && LivePlan.hasClockOffsets(scenario)) {
             parts.put("clock", "the scenario's clocks");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.document.Status;
 import dsim.live.EndpointException;
 import dsim.scenarios.compile.Overrides;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -177,6 +179,31 @@ class LabsInBothHostsIT {
             differences.add(difference.get());
         }
         assertTrue(differences.size() < PACES.size(), differences.toString());
+    }
+
+    /** At 1 kbit/s, the file would take more than an hour. */
+    @Test
+    void aLiveDownloadIsNotComparedWithTheBandwidths() throws EndpointException {
+        ParseResult reading = new ScenarioReader(REGISTRY).read("slow.yaml", """
+                stop: {at: 1min}
+                nodes:
+                  server: {run: file-transfer, up: 1kbit/s, params: {size: 512KiB}}
+                  client: {run: file-transfer, params: {size: 512KiB}}
+                expect: [{always: clients-within-bandwidth}, {finally: clients-complete}]
+                """);
+
+        try (LiveRun run = LiveRun.open(LivePlan.of(reading), REGISTRY, Optional.empty(), "test")) {
+            run.listener(event -> {
+                if (event.subject() instanceof Completed) {
+                    run.stop();
+                }
+            });
+            RunResult result = run.carryOut(reading.orThrow().stop().at()).run();
+
+            assertEquals(Status.PASS, result.outcome());
+            assertTrue(result.verdicts().get(0).isVacuous());
+            assertEquals(List.of(), result.theory());
+        }
     }
 
     private static Optional<String> difference(Lab lab, int millis) throws EndpointException {

@@ -32,6 +32,8 @@ public record UploadLimits(Deployment<SwarmConfig> run) implements ReportObserve
                 notes.add(Answer.of(
                         "Group " + party.name() + " uses only a part of its uplink. To use all of it, raise nodes."
                                 + party.name() + ".params.upload-limit."));
+            } else if (limit.isPresent() && Double.isInfinite(party.up())) {
+                notes.add(Answer.of("Group " + party.name() + " still keeps to its upload-limit."));
             }
         }
         return notes.build();

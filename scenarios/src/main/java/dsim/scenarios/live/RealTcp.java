@@ -1,0 +1,96 @@
+package dsim.scenarios.live;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithm.CheckDefinition.Trait;
+import dsim.check.Judged;
+import dsim.check.Verdict;
+import dsim.network.Bandwidth;
+import dsim.network.Link;
+import dsim.scenarios.model.Check;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.NetworkPlan;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Live connections bypass the scenario's links and bandwidths, so neither checks nor theory may rely on those. */
+final class RealTcp {
+
+    private RealTcp() {}
+
+    /** The scenario without the bandwidths of nodes on TCP, and without its links if all nodes use TCP. */
+    static Scenario applied(Scenario written) {
+        NetworkPlan network = written.groups().stream().allMatch(LivePlan::usesTcp)
+                ? new NetworkPlan(
+                        Link.lan(), ImmutableList.of(), written.network().bytes())
+                : written.network();
+        ImmutableList<Group> groups = written.groups().stream()
+                .map(group -> LivePlan.usesTcp(group) ? unlimited(group) : group)
+                .collect(ImmutableList.toImmutableList());
+        return new Scenario(
+                written.name(),
+                written.question(),
+                written.expected(),
+                written.seed(),
+                written.stop(),
+                written.ties(),
+                network,
+                groups,
+                written.faults(),
+                written.chaos(),
+                written.workload(),
+                written.claims(),
+                written.measures(),
+                written.sweep());
+    }
+
+    private static Group unlimited(Group group) {
+        return new Group(
+                group.name(),
+                group.program(),
+                group.count(),
+                group.without(),
+                group.identity(),
+                group.start(),
+                group.clock(),
+                Bandwidth.unlimited(),
+                Bandwidth.unlimited(),
+                group.reach());
+    }
+
+    /** Lists the checks that need the scenario's network as not tested. Without limits they cannot have failed, so the outcome stays. */
+    static RunResult excuse(RunResult result) {
+        List<ExpectationSpec> claims = result.scenario().claims();
+        List<Verdict> verdicts = new ArrayList<>(result.verdicts());
+        for (int i = 0; i < claims.size(); i++) {
+            if (checkOf(claims.get(i))
+                    .filter(check -> check.definition().has(Trait.NEEDS_NETWORK))
+                    .isPresent()) {
+                verdicts.set(
+                        i,
+                        Verdict.of(
+                                        verdicts.get(i).name(),
+                                        true,
+                                        new Judged(0, "link"),
+                                        result.virtualNanos(),
+                                        "a live run does not limit the bandwidth of TCP")
+                                .advising("Test it with 'dsim run'"));
+            }
+        }
+        return UntestedChecks.with(result, result.outcome(), ImmutableList.copyOf(verdicts));
+    }
+
+    private static Optional<Check<?>> checkOf(ExpectationSpec claim) {
+        if (claim instanceof ExpectationSpec.Always always) {
+            return Optional.of(always.check());
+        } else if (claim instanceof ExpectationSpec.Eventually eventually) {
+            return Optional.of(eventually.check());
+        } else if (claim instanceof ExpectationSpec.Finally last) {
+            return Optional.of(last.check());
+        }
+        return claim instanceof ExpectationSpec.Sometimes sometimes ? Optional.of(sometimes.check()) : Optional.empty();
+    }
+}
