@@ -42,6 +42,9 @@ final class ClockAnswer implements ReportObserver {
     private final boolean hasHandshakes;
     private boolean hasMaster;
 
+    /** The largest skew leaves out a restarted clock until its next correction, so it then says too little. */
+    private boolean hasRestart;
+
     /** Observes a run, whose events the clocks receive themselves. */
     ClockAnswer(TrueClocks clocks, SharedAggregates run) {
         this.clocks = clocks;
@@ -68,6 +71,7 @@ final class ClockAnswer implements ReportObserver {
         }
         if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
+            hasRestart |= first.containsKey(event.node()) && !last.containsKey(event.node());
             first.putIfAbsent(event.node(), reading);
             last.put(event.node(), reading);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
@@ -144,6 +148,7 @@ final class ClockAnswer implements ReportObserver {
         long[] offsets = offsetsAtEnd().toArray();
         String atEnd = ClockText.span(Longs.max(offsets) - Longs.min(offsets));
         if (firstCorrections.isEmpty()
+                || hasRestart
                 || !uncorrected.nodes().isEmpty()
                 || last.size() > clocks.latest().size()) {
             return "At the end, the clocks are " + atEnd + " apart.";

@@ -236,4 +236,12 @@ class ClockLabNumbersTest {
         assertFalse(
                 twoClocks("nodes.walnut={python: slave.py}", "expect=[]").json().has("notJudged"));
     }
+
+    /** A restarted phone is 120 s ahead again, so the answer may give only the difference at the end. */
+    @Test
+    void theAnswerClaimsNoLargestSkewAcrossARestart() {
+        PrintedRun run = PrintedRun.of(directory, 0, "run cristian-lab --latency 10ms --crash phone@4s+1s");
+
+        assertEquals("0", PrintedRun.numbersIn(run.sentence("apart")));
+    }
 }
