@@ -86,7 +86,7 @@ final class Caveats implements TraceSink {
 
     private static String rounding(List<FoundCycles.Route> ranked, boolean explainsBest) {
         long explained =
-                ranked.stream().filter(FoundCycles.Route::mayBeRounding).count();
+                ranked.stream().mapToLong(FoundCycles.Route::timesByRounding).sum();
         if (explained == 0) {
             return "";
         }

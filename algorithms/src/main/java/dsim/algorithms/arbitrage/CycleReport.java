@@ -8,6 +8,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.FoundCycles.Route;
+import dsim.algorithms.pricefeed.FeedMessage.Quotes;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -18,6 +19,7 @@ import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +31,7 @@ final class CycleReport implements ReportObserver {
 
     private static final int DETECTORS_MAX = 4;
     private static final int ROUTES_MAX = 4;
+    private static final long DAY_MICROS = 86_400_000_000L;
 
     private final Deployment<ArbitrageConfig> run;
     private final FoundCycles found = new FoundCycles();
@@ -37,6 +40,9 @@ final class CycleReport implements ReportObserver {
     private final ClockWarning clock = new ClockWarning();
     private final Caveats caveats;
     private Optional<BellmanFordWork> work = Optional.empty();
+
+    /** Only an offline search sees the dates of a file, because a feed stamps quotes with its own clock. */
+    private boolean hasDatesOfFile;
 
     CycleReport(Deployment<ArbitrageConfig> run) {
         this.run = run;
@@ -50,6 +56,8 @@ final class CycleReport implements ReportObserver {
         found.on(event);
         if (event.subject() instanceof BellmanFordWork first && work.isEmpty()) {
             work = Optional.of(first);
+        } else if (event.kind() == TraceEvent.Kind.ACTION && event.subject() instanceof Quotes table) {
+            hasDatesOfFile |= table.quotes().stream().anyMatch(quote -> quote.micros() > event.timeNanos() / 1000);
         } else if (event.subject() instanceof QuotesReceived quotes) {
             used.add(event.node(), quotes.inForce());
             tooOld.add(event.node(), quotes.stale() + quotes.outOfOrder());
@@ -166,16 +174,33 @@ final class CycleReport implements ReportObserver {
                 + (tooOld.isEmpty() ? "." : ", and drops " + Numbers.grouped(tooOld.size()) + " more as too old.");
     }
 
-    private static String gain(List<Route> ranked) {
+    private String gain(List<Route> ranked) {
         Cycle cycle = ranked.get(0).peak();
         boolean isLargest = ranked.stream()
                 .allMatch(route -> route.profit() <= ranked.get(0).profit());
         return ranked.size() == 1
-                ? "The cycle " + cycle.route() + " gains " + percent(cycle)
-                        + "\u00a0%. The search has not compared it with all other cycles."
+                ? "The cycle " + cycle.route() + " gains " + percent(cycle) + "\u00a0%" + when(ranked.get(0))
+                        + ". The search has not compared it with all other cycles."
                 : "Of the cycles found, " + cycle.route()
                         + (isLargest ? " gains the most: " : " has the largest clear gain: ") + percent(cycle)
-                        + "\u00a0%.";
+                        + "\u00a0%" + when(ranked.get(0)) + ".";
+    }
+
+    /** When a route had its best gain. In a short run, that is worth saying only if the gain has grown since the first find. */
+    private String when(Route route) {
+        long days = route.peakNanos() / 1000 / DAY_MICROS;
+        if (days == 0) {
+            return route.peakNanos() == route.firstNanos()
+                    ? ""
+                    : ", at " + Numbers.grouped(route.peakNanos() / 1e9, 3) + "\u00a0s";
+        }
+        long newest = route.peak().steps().stream()
+                .mapToLong(step -> step.quote().micros())
+                .max()
+                .orElseThrow();
+        return hasDatesOfFile
+                ? ", on " + LocalDate.ofEpochDay(newest / DAY_MICROS)
+                : ", after " + Numbers.counted(days, "day");
     }
 
     private static String percent(Cycle cycle) {

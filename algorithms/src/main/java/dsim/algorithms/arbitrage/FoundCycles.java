@@ -27,8 +27,19 @@ import java.util.Set;
  */
 final class FoundCycles implements TraceSink {
 
-    /** A sequence of currencies, how often it has become profitable, and its cycle at the best prices. */
-    record Route(long firstNanos, int times, Cycle peak, double profit, boolean mayBeRounding) {
+    /**
+     * A sequence of currencies, how often it has become profitable, and its cycle at the best prices.
+     *
+     * @param timesByRounding how often it has become profitable with a gain that rounding can explain
+     */
+    record Route(
+            long firstNanos,
+            int times,
+            int timesByRounding,
+            long peakNanos,
+            Cycle peak,
+            double profit,
+            boolean mayBeRounding) {
         /** A clear gain is better than any gain that rounding can explain. */
         private static final Comparator<Route> BEST_FIRST =
                 Comparator.comparing(Route::mayBeRounding).thenComparingDouble(route -> -route.profit);
@@ -38,6 +49,8 @@ final class FoundCycles implements TraceSink {
             return new Route(
                     Math.min(firstNanos, other.firstNanos),
                     times + other.times,
+                    timesByRounding + other.timesByRounding,
+                    best.peakNanos,
                     best.peak,
                     best.profit,
                     best.mayBeRounding);
@@ -81,7 +94,14 @@ final class FoundCycles implements TraceSink {
         reported.add(cycle.route());
         latest.put(
                 new Finding(event.node(), cycle.route()),
-                new Route(event.timeNanos(), times, cycle, cycle.profit(), mayBeRounding));
+                new Route(
+                        event.timeNanos(),
+                        times,
+                        mayBeRounding ? times : 0,
+                        event.timeNanos(),
+                        cycle,
+                        cycle.profit(),
+                        mayBeRounding));
         finds.add(event.node(), times);
     }
 

@@ -75,10 +75,12 @@ class ArbitrageNumbersTest {
     /** For a moment, the 60 pounds buy 150 dollars. The cycle expires and returns, and another cycle gains 0.25 × 4.5 − 1 = 12.5 %. */
     @Test
     void theAnswerShowsTheBestPricesOfTheBestCycle() throws IOException {
-        PrintedRun run =
-                run(0, "0,CHF,DKK,4.5\n0,DKK,CHF,0.25\n" + PRICES + "1,GBP,USD,2.5\n" + PRICES.replace("0,", "5,"));
+        PrintedRun run = run(
+                0,
+                "0,CHF,DKK,4.5\n0,DKK,CHF,0.25\n" + PRICES + "1,GBP,USD,2.5\n" + PRICES.replace("0,", "5,"),
+                "network.latency=5ms");
 
-        assertEquals("50", numbersIn(run.sentence("USD → EUR → GBP → USD")));
+        assertEquals("50 1.010", numbersIn(run.sentence("USD → EUR → GBP → USD")));
         assertEquals("2 3 9", numbersIn(run.sentence("quotes")));
         assertEquals(3, run.metric("arbitrage.opportunities"));
         assertEquals(9, run.metric("arbitrage.quotes"));
@@ -122,5 +124,23 @@ class ArbitrageNumbersTest {
         PrintedRun run = run(0, PRICES, "stop={at: 70s}", "faults=[{lose: 'detector->feed Subscribe#1'}]");
 
         assertEquals(Map.of("Subscribe", 2, "Quotes", 1), run.messages());
+    }
+
+    /** 0.84868 × 1.3097 / 1.1115 gains 0.0015 %, which rounding explains. With 1.3228, the gain is 1 %. */
+    @Test
+    void dailyPricesShowTheDayOfTheBestGainAndCountTheRoundingErrors() throws IOException {
+        PrintedRun simulated = run(0, """
+                Date,EURUSD,EURGBP,GBPUSD
+                2020-01-06,1.1115,0.84868,1.3097
+                2020-01-07,1.1115,0.84868,1.3097
+                2020-01-08,1.1115,0.84868,1.3228
+                2020-01-09,1.1115,0.84868,1.3097
+                """);
+
+        assertTrue(simulated.sentence("USD → EUR").contains("2 days"));
+        assertEquals("3 0.001 0.1", numbersIn(simulated.sentence("rounding")));
+        assertTrue(PrintedRun.of(directory, 0, "live arbitrage --offline prices.csv")
+                .sentence("USD → EUR")
+                .contains("2020-01-08"));
     }
 }
