@@ -60,7 +60,7 @@ final class FingerTables implements TraceSink {
                                 IntStream.range(2, rows)
                                         .mapToObj(first -> new Table(
                                                 "",
-                                                "The last fingers",
+                                                "The end of a finger table (--details shows all " + rows + " rows)",
                                                 table.columns(),
                                                 table.leading(),
                                                 table.rows().subList(first, rows)))
