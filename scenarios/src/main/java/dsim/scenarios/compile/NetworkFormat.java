@@ -104,7 +104,17 @@ final class NetworkFormat {
             ValueTypes.RATIO.map("a loss such as 1%", Loss::independent),
             RecordType.of("a loss such as 1%", Parameters.of(BURST), v -> v.get(BURST)));
 
-    private static final Parameter<Long> RATE = Parameter.of("rate", ValueTypes.RATE, "bandwidth, such as 10Mbit/s");
+    /** Refuses zero before it asks for a unit, because no unit would help. */
+    private static final Scalar<Long> POSITIVE_RATE =
+            new Scalar<>(ValueTypes.RATE.name(), ValueTypes.RATE.schema(), text -> {
+                if (text.matches("0+(\\.0+)?[ A-Za-z/]*")) {
+                    throw new IllegalArgumentException(
+                            "a bandwidth must be above 0, because requests need it too. Use a low rate, such as 10kbit/s");
+                }
+                return ValueTypes.RATE.parse(text);
+            });
+
+    private static final Parameter<Long> RATE = Parameter.of("rate", POSITIVE_RATE, "bandwidth, such as 10Mbit/s");
     private static final Parameter<Boolean> FAIR =
             Parameter.of("fair", ValueTypes.BOOLEAN, "false", "fair queueing: small messages overtake large ones");
     private static final Parameter<Duration> QUEUE =
@@ -112,7 +122,7 @@ final class NetworkFormat {
 
     /** Bandwidth of a link or of a node. */
     static final ValueType<Bandwidth> BANDWIDTH = new UnionType<>(
-            ValueTypes.RATE
+            POSITIVE_RATE
                     .orWord("unlimited", Long.MAX_VALUE)
                     .map(
                             "a bandwidth such as 10Mbit/s",

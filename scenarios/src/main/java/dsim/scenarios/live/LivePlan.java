@@ -84,7 +84,8 @@ public record LivePlan(
                 .anyMatch(kind -> kind.scope() != FaultKind.Scope.NODES);
     }
 
-    static boolean usesTcp(Group group) {
+    /** Whether a group's messages bypass the scenario's network in a live run. */
+    public static boolean usesTcp(Group group) {
         return group.program().transport().kind() == Transport.Kind.STREAM;
     }
 

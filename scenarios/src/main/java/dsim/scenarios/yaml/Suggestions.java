@@ -9,6 +9,7 @@ import java.util.Optional;
 public final class Suggestions {
 
     private static final int LISTED = 12;
+    private static final int SHORT = 4;
 
     private Suggestions() {}
 
@@ -35,6 +36,11 @@ public final class Suggestions {
     /** {@code Did you mean 'network'?}, or a list of the known words. */
     public static String hint(String word, Collection<String> known) {
         return to(word, known).map(nearest -> "Did you mean '" + nearest + "'?").orElseGet(() -> list(known));
+    }
+
+    /** Like {@link #hint}, but a short word also gets the list: it resembles a known word too easily, as "fee" resembles "feed". */
+    public static String cautiousHint(String word, Collection<String> known) {
+        return hint(word, known) + (word.length() <= SHORT && to(word, known).isPresent() ? " " + list(known) : "");
     }
 
     private static String list(Collection<String> known) {

@@ -3,6 +3,7 @@ package dsim.scenarios.yaml;
 import com.google.common.collect.ImmutableList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -103,13 +104,26 @@ public final class TreePath {
             diagnostics.problem(
                     step.place(),
                     "no group '" + step.key() + "'. "
-                            + Suggestions.hint(step.key(), mapping.entries().keySet()));
+                            + groupHint(step.key(), mapping.entries().keySet()));
             return now;
         }
         SourceRange key = isNew ? step.place() : mapping.keyPlace(step.key());
         put(mapping.value(step.key()), depth + 1, value, diagnostics)
                 .ifPresentOrElse(put -> mapping.put(step.key(), key, put), () -> mapping.remove(step.key()));
         return Optional.of(mapping);
+    }
+
+    /** A name such as {@code p2} is probably a member of the group {@code p}. */
+    private String groupHint(String name, Set<String> groups) {
+        String group = name.replaceFirst("[0-9]+$", "");
+        if (!groups.contains(group)) {
+            return Suggestions.hint(name, groups);
+        }
+        return steps.get(2).key().equals("identity")
+                ? "List the identities of all members of '" + group + "' in their order: nodes." + group
+                        + ".identity=[{days: 9, su-id: 1000001}, {days: 1, su-id: 1000002}, ...]."
+                : "The members of '" + group + "' share this setting. Change it for all under nodes." + group
+                        + ", or give the node a group of its own.";
     }
 
     /** Whether this is the path of a group's setting, other than those that define the group. */

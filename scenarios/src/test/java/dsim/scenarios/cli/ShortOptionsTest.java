@@ -219,4 +219,34 @@ class ShortOptionsTest {
 
         assertEquals(arguments, String.join(" ", ShortOption.arguments((Tree.Mapping) scenario, path, value)));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run ring-process-five-starts --crash p3@0s, run ring-process-five-starts --crash p3@1us",
+        "run uppercase-datagram-lost --crash server@0s+2s, run uppercase-datagram-lost --crash server@1us+2s",
+        "run gcd-birthday-election --crash student2@0s, run gcd-birthday-election --crash student2@200.001ms",
+        "live run cristian-lab --latency 100ms, run cristian-lab --latency 100ms",
+        "live run cristian-lab --loss 1%, run cristian-lab --loss 1%",
+        "run cristian-lab --bandwidth 56kbit, run cristian-lab --set network.bandwidth=56kbit/s"
+    })
+    void anOptionThatCannotWorkLeadsToARunThatPasses(String guess, String meant) {
+        assertEquals(List.of(meant), suggestions(guess));
+        dsim(meant).assertSays(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gcd-birthday-election --set nodes.student2.identity.days=1, 2, nodes.student.identity=[",
+        "torrent-server-against-peers --set nodes.peer.up=0, 2, 10kbit/s",
+        "arbitrage-bellman-ford --set nodes.detector.params.fee=0.5%, 2, tolerance",
+        "cristian-lab --latency 11s, 1, answer-within",
+        "cristian-lab --latency 6s, 1, answer-within",
+        "gossip-lab --nodes 4 --set nodes.peer4.start=149999ms, 5, stop.done-between="
+    })
+    void aQuestionWithoutAnAnswerNamesWhatToChange(String question, int exitCode, String setting) {
+        Said said = dsim("run " + question + " --brief");
+
+        said.assertSays(exitCode);
+        assertTrue((said.out() + said.err()).contains(setting), said.out() + said.err());
+    }
 }

@@ -17,6 +17,7 @@ import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.ScenarioChanges;
 import dsim.scenarios.live.UnsupportedFaults;
 import dsim.scenarios.live.WarmUp;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.DiagnosticFormatter;
@@ -78,6 +79,7 @@ public final class LiveRunCommand implements Callable<Integer> {
         isAsPlanned |= changed.get().addsFaults();
         options.atMost().ifPresent(changed.get()::warnOfFaultsAfter);
         Scenario scenario = reading.orThrow();
+        refuseNetworkOnTcp(scenario);
         Optional<Duration> atMost = options.atMost().or(() -> scenario.stop().at());
         LivePlan plan = isAsPlanned ? asPlanned(reading) : plan(reading);
         ImmutableList<String> unchecked = plan.checksOfFaults(scenario);
@@ -95,6 +97,22 @@ public final class LiveRunCommand implements Callable<Integer> {
                 unchecked,
                 reading.setAside());
         return session.ofUsersScenario(changes).note(ignored(plan, scenario)).run(plan, atMost);
+    }
+
+    private void refuseNetworkOnTcp(Scenario scenario) {
+        Optional<String> option = changed.get().optionOfNetwork();
+        Optional<Group> onTcp =
+                scenario.groups().stream().filter(LivePlan::usesTcp).findFirst();
+        if (option.isPresent() && onTcp.isPresent()) {
+            ImmutableList<String> simulated = ImmutableList.<String>builder()
+                    .add("run", nameOrFile)
+                    .addAll(changed.get().arguments())
+                    .build();
+            throw new UsageException(
+                    option.get() + ": a live run cannot apply this to TCP, which the group "
+                            + onTcp.get().name() + " uses. Simulate it:",
+                    ImmutableList.of(console.call().with(simulated).toString()));
+        }
     }
 
     private LivePlan plan(ParseResult reading) {

@@ -81,6 +81,9 @@ public final class ChangedScenario {
             FaultPlan.replaced(expanded.merged(List.of()), expanded.merged(set)).ifPresent(this::warn);
         }
         if (addsFaults()) {
+            if (!varies()) {
+                expanded.refuseCrashesBeforeStart(scenario);
+            }
             FaultPlan.redirected(scenario, scenario.faults().entries().size() - faults.size())
                     .ifPresent(this::warn);
         }
@@ -104,6 +107,14 @@ public final class ChangedScenario {
     /** The warnings that were printed to standard error. */
     public ImmutableList<String> warnings() {
         return ImmutableList.copyOf(warnings);
+    }
+
+    /** The first {@code --loss} or {@code --latency}, with its value. */
+    public Optional<String> optionOfNetwork() {
+        return expansions.stream()
+                .filter(each -> ExpandedOptions.contains("network", each.path()))
+                .map(each -> each.given().toString())
+                .findFirst();
     }
 
     public boolean addsFaults() {

@@ -181,10 +181,16 @@ final class CommandSuggester {
         String[] setting = String.join("=", wrong).substring(2).split("=", 2);
         return setting.length < 2
                 ? Optional.empty()
-                : Stream.concat(Stream.of(setting[1]), Stream.ofNullable(TRANSPORTS.get(setting[1])))
+                : spellings(setting[1])
                         .flatMap(value ->
                                 SettingGuess.command(console, scenario(), setting[0], value, wrong, hasShortOptions())
                                         .stream())
                         .findFirst();
+    }
+
+    /** A value as it was written, and then as a scenario would spell it. People often leave out the "/s" of a rate. */
+    private static Stream<String> spellings(String value) {
+        return Stream.of(value, TRANSPORTS.getOrDefault(value, value), value + "/s")
+                .distinct();
     }
 }

@@ -11,9 +11,11 @@ import dsim.scenarios.cli.option.ChangeOptions.Given;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.ValueList;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -125,6 +127,25 @@ final class ExpandedOptions {
                         .limit(1)
                         .map(fault -> commandWith(given, List.of(fault.text())))
                         .collect(ImmutableList.toImmutableList()));
+    }
+
+    /** A node that has not started cannot crash, so the refusal offers the first moment at which it can. */
+    void refuseCrashesBeforeStart(Scenario scenario) {
+        List<Given> options =
+                expansions.stream().map(Expansion::given).filter(Given::isFault).toList();
+        for (int i = 0; i < faults.size(); i++) {
+            ShortFault fault = faults.get(i);
+            Optional<Duration> start = FaultPlan.startAfter(fault, scenario);
+            if (fault.option() == ShortOption.CRASH && start.isPresent()) {
+                String time = FaultPlan.text(start.get().plusNanos(1000));
+                ShortFault later = new ShortFault(fault.option(), fault.nodes(), time, fault.lasting());
+                throw new UsageException(
+                        options.get(i) + ": a node can crash only after its start at " + FaultPlan.text(start.get())
+                                + ". To let it join late, use --set nodes."
+                                + fault.nodes().get(0) + ".start=TIME. To crash it as soon as it has started:",
+                        ImmutableList.of(commandWith(options.get(i), List.of(later.text()))));
+            }
+        }
     }
 
     private Expansion value(Given given) {

@@ -104,6 +104,20 @@ final class FaultPlan {
                 .orElse(time));
     }
 
+    /** The last start among the nodes and groups that a fault names, if none of them starts before the fault. */
+    static Optional<Duration> startAfter(ShortFault fault, Scenario scenario) {
+        List<Duration> starts = scenario.groups().stream()
+                .flatMap(group -> group.numbers().entrySet().stream()
+                        .filter(node -> fault.nodes().contains(group.name())
+                                || fault.nodes().contains(node.getKey().host()))
+                        .map(node -> group.start().of(node.getValue() - 1)))
+                .toList();
+        Duration begin = begin(fault);
+        return starts.stream().anyMatch(start -> start.compareTo(begin) < 0)
+                ? Optional.empty()
+                : starts.stream().max(Comparator.naturalOrder());
+    }
+
     static Duration begin(ShortFault fault) {
         return ValueTypes.DURATION.parse(fault.at());
     }
