@@ -68,17 +68,15 @@ final class ClockNarration {
 
     /** The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live round trip. */
     static Optional<String> ofCristian(TraceEvent event) {
-        String node = event.node().host();
-        if (event.subject() instanceof Estimated estimate) {
-            return Optional.of(node + " computes T + RTT/2 = " + ClockText.timeOfDay(estimate.serverClock()) + " + "
-                    + ClockText.span(estimate.roundTrip().toNanos()) + " / 2, and estimates that "
-                    + estimate.server().name() + " is "
-                    + ahead(estimate.offset()) + ", ± " + seconds(estimate.bound()) + " s");
+        return SENTENCES.apply(event).map(sentence -> sentence + workingOf(event.subject()));
+    }
+
+    private static String workingOf(Object observation) {
+        if (observation instanceof Estimated estimate) {
+            long halfTrip = estimate.roundTrip().toNanos() / 2;
+            return ", from T + RTT/2 = " + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip));
         }
-        return SENTENCES
-                .apply(event)
-                .map(sentence ->
-                        event.subject() instanceof Corrected ? sentence + ", using its fastest reply" : sentence);
+        return observation instanceof Corrected ? ", using its fastest reply" : "";
     }
 
     private static String sees(String node, Address other, Duration offset) {

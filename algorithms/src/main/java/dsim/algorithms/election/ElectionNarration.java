@@ -76,7 +76,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
             case TIMER ->
                 answerTimeout
                         .filter(event.subject()::equals)
-                        .map(timer -> process + " times out: nobody who outranks it has answered OK");
+                        .map(timer -> process + " times out: no OK has arrived");
             case PAUSE -> Optional.of(process + " is paused");
             case RESUME -> Optional.of(process + " resumes");
             case OBSERVATION ->

@@ -3,10 +3,13 @@
 /** A run with more steps than these is folded. */
 const LESSON_STEPS = 30;
 
-/** Two steps are of one kind if their captions begin with the same five words, apart from nodes and numbers. */
-function kindOf(run, {text}) {
-  const words = text.match(/[\p{L}\d_-]+/gu) ?? [];
-  return words.filter(word => !/\d/.test(word) && !run.positions.has(word)).slice(0, 5).join(' ');
+/**
+ * Two steps are of one kind if their events have the same type, and their captions begin with the same five words, apart from nodes and
+ * numbers. The type alone is not enough: all lines that a program prints have one type, and so have a successful and a failed lookup.
+ */
+function kindOf(run, {event, text}) {
+  const words = (text.match(/[\p{L}\d_-]+/gu) ?? []).filter(word => !/\d/.test(word) && !run.positions.has(word));
+  return [event < 0 ? '' : typeOfEvent(run, event), ...words.slice(0, 5)].join(' ');
 }
 
 /** A stage, such as a hop of a lookup, is shown together with the step to which it leads. */

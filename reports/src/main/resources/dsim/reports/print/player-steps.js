@@ -1,6 +1,6 @@
 // The steps through which a reader clicks. Each has a time, a text, and an event or -1. A step of the narration also has its number; see Steps.
 
-/** The most steps that are made of events about which the narration says nothing. */
+/** The most steps that are made of events about which the narration says nothing. Each type of event has its own limit. */
 const UNTOLD_MAX = 2000;
 
 /** The most messages that a step shows. */
@@ -10,6 +10,10 @@ const IN_FOCUS_MAX = 8;
 const HASH_OF_BLOB = /(\d bytes) #[0-9a-f]+$/;
 
 const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
+
+/** The kind of an event. For a message, it is followed by the message's type, and by the reason if the message is lost. */
+const typeOfEvent = (run, event) => run.isLocal(event) ? `${run.kind[event]}`
+    : `${run.kind[event]} ${run.name[run.origin(event)]} ${run.name[event]}`;
 
 /**
  * The steps of a run are its narration, its lost messages, and the messages in the trail of its failure. All sent messages are added if the
@@ -25,10 +29,14 @@ function findSteps(run) {
       || run.kind[event] === run.SEND && showsSends
       || !own.length && !scene.hasNews && isTold(run, event);
   const added = new Set([...run.inTrail].filter(event => run.kind[event] === run.SEND));
-  let end = scene.hasMoreSteps ? told.at(-1).at : Infinity;
-  for (let event = 0; event < run.kind.length && run.time[event] < end; event++) {
-    if (deservesStep(event) && (run.isLocal(event) || !isRoutine(run, run.origin(event)))) added.add(event);
-    if (added.size === UNTOLD_MAX) end = run.time[event];
+  const narrationEnd = scene.hasMoreSteps ? told.at(-1).at : Infinity, counts = new Map();
+  let end = narrationEnd; // when the first step is left out
+  for (let event = 0; event < run.kind.length && run.time[event] < narrationEnd; event++) {
+    if (!deservesStep(event) || !run.isLocal(event) && isRoutine(run, run.origin(event))) continue;
+    const type = typeOfEvent(run, event), count = counts.get(type) ?? 0;
+    counts.set(type, count + 1);
+    if (count < UNTOLD_MAX) added.add(event);
+    else end = Math.min(end, run.time[event]);
   }
   told.forEach(({event}) => added.delete(event));
   const untold = [...added].map(event => ({at: run.time[event], event, order: event, text: describeStep(run, event)}));

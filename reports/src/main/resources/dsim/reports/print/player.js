@@ -64,8 +64,8 @@ function createPlayer(parent, colours, onTime) {
   /** Says where the present step stands, and how many steps were folded into it. */
   function describePosition() {
     const folded = current - (route().findLast(i => i < current) ?? -1) - 1;
-    return [`step ${current + 1} of ${steps.length}`, folded > 0 && `after ${folded} ${folded > 1 ? 'steps' : 'step'} like earlier ones`,
-      steps[current].isPastLimit && 'the run is long, so only its chapters follow'].filter(Boolean).join(' · ');
+    return [`step ${current + 1} of ${steps.length}`, folded > 0 && `${folded} ${folded > 1 ? 'repetitions' : 'repetition'} skipped`,
+      steps[current].isPastLimit && 'the run is long, so some steps are left out'].filter(Boolean).join(' · ');
   }
 
   /** A step's sentence is the headline. While time runs, the chapter is the headline, because it changes less often. */

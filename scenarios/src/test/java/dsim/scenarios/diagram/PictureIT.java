@@ -413,6 +413,35 @@ class PictureIT {
         assertEquals(3, nodes.at("/0/look/pointer").asInt());
     }
 
+    /** The heartbeats exceed the limit of steps, and the two later types differ only in a digit. */
+    @Test
+    void everyTypeOfAProgramGetsAStepAmongItsHeartbeats() throws Exception {
+        PythonLab.assumePython();
+        Files.writeString(directory.resolve("a.py"), """
+            import json, socket, sys, time
+            udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+            udp.bind(('', 5000))
+            while sys.argv[1] == '2':
+                udp.recv(99)
+            for kind in ['BEAT'] * 2100 + ['PHASE1'] * 40 + ['PHASE2'] + ['PHASE1']:
+                time.sleep(0.001)
+                udp.sendto(json.dumps({'type': kind}).encode(), ('p2', 5000))
+            """);
+        Files.writeString(directory.resolve("a.yaml"), "{stop: {at: 4s}, nodes: {p: {python: 'a.py {n}', count: 2}}}");
+        run("a.yaml");
+
+        List<String> captions = texts(open("""
+                Array.from({length: 30}, (_, i) => {
+                  if (i === 0) press('r');
+                  document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowRight', bubbles: true}));
+                  return diagrams[0].player.drawn().caption;
+                })""").get(0));
+
+        assertEquals(
+                List.of("p1 sends BEAT to p2", "p1 sends PHASE1 to p2", "p1 sends PHASE2 to p2"),
+                captions.stream().filter(text -> text.contains("sends")).distinct().toList());
+    }
+
     @Test
     void labelsProgramsByTheirFactsOrByARule() throws Exception {
         PythonLab.assumePython();

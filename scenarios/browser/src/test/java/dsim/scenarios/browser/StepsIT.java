@@ -117,6 +117,7 @@ class StepsIT extends WithVisitor {
             torrent-server-against-peers | rarest first; chokes peer; optimistic unchoke; whole file
             cristian-lab                 | asks; reply; T + RTT/2; corrects
             bully-coordinator-collapses  | crashes; ELECTION; OK; p9 times out; p9 is the new coordinator
+            bully-leader-crash           | crashes; ELECTION; OK; p6 times out; p6 is the new coordinator
             """)
     void aLabMakesItsPointsWithinThirtyPresses(String lab, String points) throws IOException, InterruptedException {
         visitor.open("run " + lab);
