@@ -84,7 +84,7 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         } else if (subject instanceof FeedSilent) {
             return ImmutableMap.of(
                     node,
-                    detector(node, ", no quotes").wrong("receives no quotes").news(node.host() + " misses the quotes"));
+                    detector(node, ", no quotes").group("receives no quotes").news(node.host() + " misses the quotes"));
         } else if (subject instanceof FeedResumed) {
             return ImmutableMap.of(node, detector(node, "").news(node.host() + " receives quotes again"));
         }

@@ -14,7 +14,9 @@ import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
 import dsim.algorithms.clocks.ClockObservation.Suspicion;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -67,16 +69,30 @@ final class ClockNarration {
     }
 
     /** The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live round trip. */
-    static Optional<String> ofCristian(TraceEvent event) {
-        return SENTENCES.apply(event).map(sentence -> sentence + workingOf(event.subject()));
+    static Function<TraceEvent, Optional<String>> ofCristian() {
+        Map<Address, Estimated> fastest = new HashMap<>();
+        return event -> {
+            Optional<String> sentence = SENTENCES.apply(event);
+            if (event.subject() instanceof Estimated estimate) {
+                fastest.merge(event.node(), estimate, ClockNarration::faster);
+                long halfTrip = estimate.roundTrip().toNanos() / 2;
+                return sentence.map(text -> text + ", from T + RTT/2 = "
+                        + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip)));
+            } else if (event.subject() instanceof Corrected) {
+                Estimated used = fastest.remove(event.node());
+                return used == null
+                        ? sentence
+                        : sentence.map(text -> text + ", using the fastest of its replies (T = "
+                                + ClockText.timeOfDay(used.serverClock()) + ")");
+            } else if (event.subject() instanceof NoEstimate || event.kind() == TraceEvent.Kind.CRASH) {
+                fastest.remove(event.node());
+            }
+            return sentence;
+        };
     }
 
-    private static String workingOf(Object observation) {
-        if (observation instanceof Estimated estimate) {
-            long halfTrip = estimate.roundTrip().toNanos() / 2;
-            return ", from T + RTT/2 = " + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip));
-        }
-        return observation instanceof Corrected ? ", using its fastest reply" : "";
+    private static Estimated faster(Estimated earlier, Estimated later) {
+        return later.roundTrip().compareTo(earlier.roundTrip()) < 0 ? later : earlier;
     }
 
     private static String sees(String node, Address other, Duration offset) {

@@ -79,7 +79,7 @@ public final class Clocks implements AlgorithmProvider {
                         run -> ClockChecks.withinBound(run.nodes(), run.config().maxDrift()),
                         Trait.INVARIANT)
                 .observedTheory(CristianTheory::of)
-                .narrator(() -> ClockNarration::ofCristian)
+                .narrator(ClockNarration::ofCristian)
                 .live(
                         "cristian",
                         "Compares the clock of this machine with that of a time server",

@@ -17,7 +17,7 @@ const leadsOn = (steps, i) => steps[i].event < 0 && steps[i + 1]?.at === steps[i
 
 /**
  * For each step, how often its kind has occurred since the latest fault began or ended. Some steps always count as new: all steps up to a
- * failure, the steps in which a node gains a role, and the last step.
+ * failure, the steps in which a node gains a role, a step with a new kind of stage, and the last step.
  */
 function countRepetitions(run, steps) {
   const faults = run.spans.filter(span => !span.node).flatMap(span => [span.from, span.to]).sort((a, b) => a - b);
@@ -29,6 +29,7 @@ function countRepetitions(run, steps) {
     seen.set(key, count + 1);
     return step.at <= failure || gainsRole || i === steps.length - 1 ? 0 : count;
   });
+  for (let i = 0; i < steps.length; i++) if (leadsOn(steps, i) && !counts[i]) counts[i + 1] = 0;
   for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i)) counts[i] = counts[i + 1];
   return counts;
 }

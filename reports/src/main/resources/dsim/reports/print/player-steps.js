@@ -54,13 +54,18 @@ function describeStep(run, event) {
   return origin === event ? `${from} sends ${type} to ${to}` : `${type} from ${from} to ${to} is lost: ${run.names[run.name[event]]}`;
 }
 
+/** The path that a step of the narration draws, such as the hops of a lookup. It is undefined if there is none. */
+function pathDrawnBy(run, number) {
+  const {all, changes} = run.scene.looks;
+  return changes.map(each => all[each.looks[each.steps.lastIndexOf(number)]]?.path).find(Boolean);
+}
+
 /**
  * The messages of a step, as flights: the message that the step is about, or else the message that its node is handling, and the node's
  * answers that have no steps of their own. A step that draws a path, such as a cycle, needs the room for that path.
  */
 function flightsOf(run, {event, number}, steps) {
-  const {all, changes} = run.scene.looks;
-  if (event < 0 || run.isLocal(event) && changes.some(each => all[each.looks[each.steps.lastIndexOf(number)]]?.path)) return [];
+  if (event < 0 || run.isLocal(event) && pathDrawnBy(run, number)) return [];
   const isOutput = i => run.node[i] === run.node[event] && run.time[i] === run.time[event]
       && ['send', 'drop', 'observation', 'storage'].includes(run.kinds[run.kind[i]]);
   let events = [event];

@@ -50,7 +50,8 @@ function createPlayer(parent, colours, onTime) {
     fillGroups(moment, groups, colour);
     setText(note, describeStage(run, moment));
     setText(contents, moment.contentsBeside.flat().join('\n'));
-    const inFocus = moment.nodes[selected] ?? moment.nodes[moment.actor];
+    const hopStart = pathDrawnBy(run, steps[current]?.number)?.at(-2);
+    const inFocus = moment.nodes[selected] ?? moment.nodes[moment.actor ?? hopStart];
     fillTables(tables, inFocus?.look.tables);
     setText(state, selected < 0 ? '' : describeNode(run, moment, selected).join('\n'));
     [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));

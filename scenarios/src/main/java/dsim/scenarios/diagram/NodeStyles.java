@@ -21,8 +21,8 @@ import org.jgrapht.alg.drawing.model.Point2D;
 /** The recorded appearances with their colours and places. Nodes have their positions in the scene, and the marks follow them. */
 final class NodeStyles {
 
-    /** The colours of groups and cells, in the order of their use. The colour of roles comes late, and the one close to red last. */
-    private static final ImmutableList<Integer> COLOURS = ImmutableList.of(0, 3, 4, 2, 5, 1);
+    /** The colours of groups and cells, in the order of their use. Pink and orange come late, because they resemble red. */
+    private static final ImmutableList<Integer> COLOURS = ImmutableList.of(0, 4, 2, 3, 5, 1);
 
     /**
      * How a node or a mark looks.

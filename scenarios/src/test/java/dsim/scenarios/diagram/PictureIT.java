@@ -439,7 +439,10 @@ class PictureIT {
 
         assertEquals(
                 List.of("p1 sends BEAT to p2", "p1 sends PHASE1 to p2", "p1 sends PHASE2 to p2"),
-                captions.stream().filter(text -> text.contains("sends")).distinct().toList());
+                captions.stream()
+                        .filter(text -> text.contains("sends"))
+                        .distinct()
+                        .toList());
     }
 
     @Test

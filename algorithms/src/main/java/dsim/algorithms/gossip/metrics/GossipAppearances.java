@@ -136,7 +136,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
                 .filter(silent -> silent.getValue() <= TOLD_MAX && follows(name, silent.getKey()))
                 .findFirst()
                 .map(silent -> peer.step(name + " misses the " + ORDINALS.get(silent.getValue() - 1) + " reply from "
-                                + silent.getKey())
+                                + silent.getKey() + " to its liveness requests")
                         .news(missed(name, silent.getValue(), silent.getKey())))
                 .orElse(peer);
     }

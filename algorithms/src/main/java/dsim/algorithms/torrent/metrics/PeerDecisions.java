@@ -78,7 +78,7 @@ final class PeerDecisions {
                     case RAREST_PIECE ->
                         " chooses rarest first: of the new pieces that " + other
                                 + " offers, it asks for the one that the fewest neighbours have";
-                    case CHOKE -> " chokes " + other + ", and stops uploading to it";
+                    case CHOKE -> " chokes " + other + ", which has won no upload slot for the next period";
                     case FREE_SLOT -> " has a free upload slot, and unchokes " + other;
                     case OPTIMISTIC_UNCHOKE ->
                         " tries an optimistic unchoke: " + other + " may download, although it has given nothing yet";

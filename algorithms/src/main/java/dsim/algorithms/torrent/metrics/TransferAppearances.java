@@ -67,8 +67,17 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
             return ImmutableMap.of();
         }
         Appearance now = of(start, pieces.getOrDefault(node, 0));
-        return ImmutableMap.of(
-                node, observation instanceof Completed ? now.news(node.host() + " has the whole file") : now);
+        if (observation instanceof Completed) {
+            boolean isLast = nodes.size() > 2 && nodes.stream().allMatch(this::hasWholeFile);
+            String caption = "the last " + (isSwarm ? "peer" : "client") + " finishes: " + node.host();
+            now = now.step(isLast ? caption : "").news(node.host() + " has the whole file");
+        }
+        return ImmutableMap.of(node, now);
+    }
+
+    private boolean hasWholeFile(Address node) {
+        Joined start = joined.get(node);
+        return start != null && pieces.getOrDefault(node, 0) == start.pieces() + start.missing();
     }
 
     private ImmutableMap<Address, Appearance> showDecision(TraceEvent event) {

@@ -114,8 +114,8 @@ class StepsIT extends WithVisitor {
     @CsvSource(delimiter = '|', textBlock = """
             gossip-lab                   | has joined; originates; duplicate; crashes; first reply; second reply; third reply; declares; removes
             chord-lab                    | joins; has fingers; moves from; hop 1; hop 2; owns
-            torrent-server-against-peers | rarest first; chokes peer; optimistic unchoke; whole file
-            cristian-lab                 | asks; reply; T + RTT/2; corrects
+            torrent-server-against-peers | rarest first; chokes peer; optimistic unchoke; last peer; last client
+            cristian-lab                 | asks; reply; T + RTT/2; corrects; (T = 00:00:00.582256)
             bully-coordinator-collapses  | crashes; ELECTION; OK; p9 times out; p9 is the new coordinator
             bully-leader-crash           | crashes; ELECTION; OK; p6 times out; p6 is the new coordinator
             """)
