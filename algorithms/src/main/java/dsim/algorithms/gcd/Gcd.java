@@ -73,7 +73,7 @@ public final class Gcd implements AlgorithmProvider {
                                 .sharingHost(config -> config.hosts() == GcdServer.Config.Hosts.ANY)
                                 .options(LiveServer.class)
                                 .scenario(LiveServer::scenario)
-                                .observer(request -> new ServerWarnings()))
+                                .observer(request -> new ServerWarnings("gcd")))
                 .build();
     }
 

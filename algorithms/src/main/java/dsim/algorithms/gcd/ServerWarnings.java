@@ -16,15 +16,22 @@ final class ServerWarnings implements AdvisingObserver {
 
     private final OrderConflicts conflicts = new OrderConflicts();
     private final Set<String> refusals = new LinkedHashSet<>();
+    private final String daemon;
+
+    /** Follows the refusals of one node. A member that only greets refuses every ELECTION, also in a healthy group. */
+    ServerWarnings(String daemon) {
+        this.daemon = daemon;
+    }
 
     @Override
     public void on(TraceEvent event) {
         conflicts.on(event);
         if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.node().host().equals(daemon)
                 && event.subject() instanceof GroupMessage.InvalidRequest request
                 && request.foreignBytes().isEmpty()
                 && refusals.size() < REFUSALS_MAX) {
-            refusals.add(event.node().host() + " has refused a request, so its client got only this string: "
+            refusals.add(daemon + " has refused a request, so its client got only this string: "
                     + PythonText.line(Ascii.truncate(request.answer().text(), SHOWN, "...")) + ".");
         }
     }

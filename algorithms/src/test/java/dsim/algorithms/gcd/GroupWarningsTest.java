@@ -25,7 +25,7 @@ class GroupWarningsTest {
 
     @Test
     void nameTheFirstThreeReasonsForRefusingAPickle() {
-        ServerWarnings server = new ServerWarnings();
+        ServerWarnings server = new ServerWarnings("self");
         server.on(event(Kind.DELIVER, new GroupMessage.InvalidRequest(new GroupMessage.Reply("no pickle", false))));
         for (String reason : List.of("port", "port", "verb", "id", "host")) {
             server.on(event(Kind.DELIVER, new GroupMessage.InvalidRequest(new GroupMessage.Reply(reason, true))));
