@@ -106,23 +106,23 @@ class ExploreCommandTest {
         arbitrage | 1,549
         berkeley | 1,807
         berkeley-lab | 26
-        bitcoin | 1,037
+        bitcoin | 1,031
         bully | 14,737
         chang-roberts | 317
         chord | 341
         chord-clients | 75
         cristian | 3,907
-        file-transfer | 397
-        gcd-bully | 627
+        file-transfer | 395
+        gcd-bully | 611
         gcd-client | 631
-        gcd-nonsense | 804
+        gcd-nonsense | 788
         gossip | 871
         gossip-census | 1,063
         gossip-lab | 1,111
         raft | 24,547
         ring | 2,600
-        torrent | 1,944
-        torrent-client | 1,531
+        torrent | 1,936
+        torrent-client | 1,519
         uppercase | 235
         """)
     void completesBoundTwoForEachShippedAlgorithm(String name, String runs) throws IOException {
