@@ -50,7 +50,9 @@ import dsim.algorithms.torrent.wire.FileTransport;
 import dsim.algorithms.torrent.wire.TorrentTransport;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -142,13 +144,15 @@ public final class BitTorrent implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> fileTransfer() {
+        // The groups must share one transport, or the simulator encodes every byte of the file.
+        Map<Integer, FileTransport> byPieceLength = new ConcurrentHashMap<>();
         return Algorithm.named("file-transfer", FileTransfer.Config.class, TorrentMessage.class, FileTransfer::new)
                 .summary("client-server: every client downloads a file from one server")
                 .tolerates(
                         (config, nodes) -> Tolerance.of(PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER, CLOCK))
                 .example("nodes: {server: {run: file-transfer}, client: {run: file-transfer, count: 10}}")
-                .transport(
-                        config -> new FileTransport(config.content().torrent().pieceLength()))
+                .transport(config ->
+                        byPieceLength.computeIfAbsent(config.content().torrent().pieceLength(), FileTransport::new))
                 .revision(2, "encoded requests need no handshake")
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .assumes("the server does not crash: clients do not connect again")

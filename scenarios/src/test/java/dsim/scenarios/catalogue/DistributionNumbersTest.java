@@ -2,7 +2,9 @@ package dsim.scenarios.catalogue;
 
 import static dsim.scenarios.catalogue.PrintedRun.numbersIn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -44,6 +46,16 @@ class DistributionNumbersTest {
     }
 
     /** client1 is served from 4 s to 12 s. client2 asks at 6 s, and is served until 20 s. So the uplink is busy for 16 of 20 s. */
+    @Test
+    void theServerAndItsClientsShareATransportSoThatNoByteIsEncoded() {
+        Scenario lab =
+                Scenario.parse("{stop: {at: 1s}, nodes: {server: {run: file-transfer}, client: {run: file-transfer}}}");
+
+        assertSame(
+                lab.groups().get(0).program().transport(),
+                lab.groups().get(1).program().transport());
+    }
+
     @Test
     void aServerSendsOneCopyAfterTheOther() {
         PrintedRun run = PrintedRun.of(directory, 0, "run server.yaml");
