@@ -1,7 +1,9 @@
 package dsim.scenarios.run;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dsim.actor.Wrapper;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Deployment;
 import dsim.check.ClientRequest;
@@ -13,6 +15,7 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
+import dsim.trace.MessageTypes;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -64,7 +67,8 @@ final class RequestReport {
                 "Client requests that are not done" + (rows.size() > ROWS_MAX ? ": the first " + ROWS_MAX : ""),
                 Column.numbers("at", "time", "s"),
                 Column.words("node", "node"),
-                Column.words("request", "request"),
+                Column.words("request", ""),
+                Column.words("", "request"),
                 Column.words("outcome", "outcome"),
                 Column.words("reason", "reason"));
         for (ClientRequest request : Iterables.limit(rows, ROWS_MAX)) {
@@ -72,9 +76,15 @@ final class RequestReport {
                     new Value.Time(request.atNanos()),
                     request.node().host(),
                     EventText.of(request.message()),
+                    brief(request.message()),
                     request.outcome().toString(),
                     request.reason());
         }
         return Optional.of(table.build());
+    }
+
+    /** A wrapped request is named by its type, because its nested fields would fill several lines. */
+    private static String brief(Object request) {
+        return request instanceof Wrapper ? Ascii.toLowerCase(MessageTypes.nameOf(request)) : EventText.of(request);
     }
 }

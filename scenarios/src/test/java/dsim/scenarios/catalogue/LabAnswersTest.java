@@ -35,6 +35,16 @@ class LabAnswersTest {
         return new ObjectMapper().readTree(said.out());
     }
 
+    @Test
+    void namesARefusedChordRequestByItsVerb() {
+        String answer = Shell.in(directory)
+                .run("run", "chord-lab", "--crash", "n1@1s+1s")
+                .out();
+
+        assertTrue(Pattern.compile("n2 +put +refused").matcher(answer).find(), answer);
+        assertFalse(answer.contains("Request["), answer);
+    }
+
     private static List<String> rows(JsonNode table, String... columns) {
         return table.valueStream()
                 .map(row -> Stream.of(columns)
