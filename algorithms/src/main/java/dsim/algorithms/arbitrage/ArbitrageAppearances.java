@@ -26,7 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Shows the quoted currencies on a ring with the latest profitable cycle, and how many cycles each detector has found. */
+/** Shows the quoted currencies on a ring with the latest profitable cycle, and how often each detector has found a cycle. */
 final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     /** Further currencies are shown only if a cycle has them. */
@@ -157,7 +157,7 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
     }
 
     private Appearance detector(Address node, String problem) {
-        return Appearance.of(Numbers.counted(found.getOrDefault(node, 0), "cycle") + problem);
+        return Appearance.of(Numbers.counted(found.getOrDefault(node, 0), "find") + problem);
     }
 
     private Map<Address, Appearance> ring() {

@@ -15,9 +15,11 @@ import dsim.algorithms.clocks.ClockObservation.Suspicion;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Describes a run in sentences. */
@@ -71,13 +73,17 @@ final class ClockNarration {
     /** The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live round trip. */
     static Function<TraceEvent, Optional<String>> ofCristian() {
         Map<Address, Estimated> fastest = new HashMap<>();
+        Set<Address> connected = new HashSet<>();
         return event -> {
             Optional<String> sentence = SENTENCES.apply(event);
-            if (event.subject() instanceof Estimated estimate) {
+            if (event.subject() == CristianClient.Timer.CONNECTED) {
+                connected.add(event.node());
+            } else if (event.subject() instanceof Estimated estimate) {
                 fastest.merge(event.node(), estimate, ClockNarration::faster);
                 long halfTrip = estimate.roundTrip().toNanos() / 2;
                 return sentence.map(text -> text + ", from T + RTT/2 = "
-                        + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip)));
+                        + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip))
+                        + (connected.contains(event.node()) ? "; the bound includes the time for connecting" : ""));
             } else if (event.subject() instanceof Corrected) {
                 Estimated used = fastest.remove(event.node());
                 return used == null

@@ -11,7 +11,7 @@ function momentAt(run, pace, millis, nanos, step) {
   const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / width, y: y / 1000, outage: '', roles: [],
     isStarted: !(run.startTimes[node] > nanos), look: looks[node]}));
   const marks = looks.slice(places.length).map(look => ({look}));
-  const final = step ? looksAt(run, nanos) : looks; // a role that begins at this instant waits for its node's step
+  const final = step ? looksAt(run, nanos) : looks; // a role or a link that changes at this instant waits for its node's step
   for (const span of run.states) {
     const node = isNow(span) && nodes[run.positions.get(span.node)];
     if (node && span.isDown) node.outage = span.label;
@@ -23,7 +23,8 @@ function momentAt(run, pace, millis, nanos, step) {
   const all = step?.flights ?? flightsAt(run, pace, millis, nanos);
   const oneIn = 2 ** Math.max(0, Math.ceil(Math.log2(all.length / FLIGHTS_MAX)));
   const flights = oneIn === 1 ? all : all.filter(flight => (Math.imul(flight.sent, 0x9e3779b1) >>> 16) % oneIn === 0);
-  const links = run.scene.lines.filter(([, , from, to]) => from <= nanos && nanos < to).map(line => line.slice(0, 2));
+  const exists = ([node, , from, to]) => looks[node] === final[node] ? from <= nanos && nanos < to : from < nanos && nanos <= to;
+  const links = run.scene.lines.filter(exists).map(line => line.slice(0, 2));
   const actor = run.node[step?.event];
   return {nanos, actor, nodes, marks, links, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
 }

@@ -62,7 +62,8 @@ function pathDrawnBy(run, number) {
 
 /**
  * The messages of a step, as flights: the message that the step is about, or else the message that its node is handling, and the node's
- * answers that have no steps of their own. A step that draws a path, such as a cycle, needs the room for that path.
+ * answers that have no steps of their own. Answers that follow a later step wait for that step. Answers that follow this step come before
+ * earlier answers, so that they get the box. A step that draws a path, such as a cycle, needs the room for that path.
  */
 function flightsOf(run, {event, number}, steps) {
   if (event < 0 || run.isLocal(event) && pathDrawnBy(run, number)) return [];
@@ -74,9 +75,11 @@ function flightsOf(run, {event, number}, steps) {
     while (isOutput(cause)) cause--;
     events = run.kind[cause] === run.DELIVER && run.node[cause] === run.node[event] && run.time[cause] === run.time[event] ? [cause] : [];
     const withSteps = new Set(steps.map(step => step.event));
-    for (let i = cause + 1; isOutput(i) && events.length < IN_FOCUS_MAX; i++) {
-      if (run.kind[i] === run.SEND && !withSteps.has(i) && !isRoutine(run, i)) events.push(i);
+    const isLaterStep = i => i > event && run.isLocal(i) && withSteps.has(i), earlier = [];
+    for (let i = cause + 1; isOutput(i) && !isLaterStep(i); i++) {
+      if (run.kind[i] === run.SEND && !withSteps.has(i) && !isRoutine(run, i)) (i < event ? earlier : events).push(i);
     }
+    events = [...events, ...earlier].slice(0, IN_FOCUS_MAX);
   }
   return events.map(each => {
     const sent = run.origin(each), isOver = run.kind[each] === run.DROP;

@@ -215,6 +215,26 @@ class PictureIT {
                 "between 51 and 56");
     }
 
+    /** The members join one by one, so each was a newcomer before the ring breaks. */
+    @Test
+    void drawsChordRedOnlyOnceItsRingIsBroken() throws Exception {
+        Files.writeString(directory.resolve("split.yaml"), """
+            stop: {at: 80s}
+            network: {latency: 10ms}
+            nodes: {n: {run: chord, count: 6, start: {every: 3s}}}
+            faults: [{at: 40s, partition: {of: n, into: 2}}]
+            """);
+        run("split.yaml");
+
+        List<Boolean> isRed = every(0.5, 159)
+                .valueStream()
+                .map(picture -> picture.get("nodes").valueStream().anyMatch(PictureIT::isWrong))
+                .toList();
+
+        assertEquals(Collections.nCopies(79, false), isRed.subList(0, 79));
+        assertTrue(isRed.get(158));
+    }
+
     /** The mean of 0, +25 and −10 minutes is +5. */
     @Test
     void showsTheErrorsOfClocksAndSaysAClickInWords() throws Exception {

@@ -44,6 +44,9 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     private final boolean hasVirtualMembers;
     private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
 
+    /** The members that have joined, but to which the ring's successors do not lead yet. */
+    private final Set<BigInteger> newcomers = new HashSet<>();
+
     /** The member that is drawn as its node. */
     private final Map<Address, BigInteger> first = new HashMap<>();
 
@@ -83,6 +86,11 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             Optional<Peer> next = successor(linked);
             boolean isNews = event.timeNanos() > 0
                     && (before == null || !successor(before).equals(next));
+            if (before == null && isNews && !next.equals(Optional.of(linked.self()))) {
+                newcomers.add(linked.self().id());
+            } else if (!newcomers.contains(linked.self().id())) {
+                admitSuccessors(linked);
+            }
             changed.put(
                     place(linked.self()),
                     of(linked)
@@ -117,6 +125,13 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         return ImmutableMap.copyOf(changed);
     }
 
+    private void admitSuccessors(Linked member) {
+        Optional<BigInteger> next = successor(member).map(Peer::id);
+        while (next.isPresent() && newcomers.remove(next.get())) {
+            next = next.map(members::get).flatMap(ChordAppearances::successor).map(Peer::id);
+        }
+    }
+
     /** Shows the first key that a member hands over. A client's new value is no move, because its sender does not hold the key. */
     private ImmutableMap<Address, Appearance> showMove(Body.Store store, Peer from, Peer to) {
         return store.entries().stream()
@@ -146,6 +161,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     private void remove(Peer member, Map<Address, Appearance> changed) {
         members.remove(member.id());
+        newcomers.remove(member.id());
         changed.put(place(member), onRing(member).group("is no longer a member"));
         showMemberBefore(member.id(), changed);
     }
@@ -167,11 +183,27 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         if (successor.isEmpty()) {
             return appearance.wrong("has no successor");
         }
-        BigInteger higher = members.higherKey(member.self().id());
-        boolean isRight =
-                !elsewhere.isEmpty() || successor.get().id().equals(higher == null ? members.firstKey() : higher);
         appearance = appearance.pointer(place(successor.get()));
-        return isRight ? appearance : appearance.wrong("its successor is not the next live member");
+        if (!elsewhere.isEmpty()
+                || successor.get().id().equals(idAfter(member.self().id()))) {
+            return appearance;
+        }
+        return skipsOnlyNewcomers(member.self(), successor.get())
+                ? appearance.group("does not point at the newcomer yet")
+                : appearance.wrong("its successor is not the next live member");
+    }
+
+    private boolean skipsOnlyNewcomers(Peer member, Peer successor) {
+        BigInteger id = idAfter(member.id());
+        while (newcomers.contains(id) && !id.equals(successor.id()) && !id.equals(member.id())) {
+            id = idAfter(id);
+        }
+        return id.equals(successor.id());
+    }
+
+    private BigInteger idAfter(BigInteger id) {
+        BigInteger higher = members.higherKey(id);
+        return higher == null ? members.firstKey() : higher;
     }
 
     private void showLookup(LookedUp lookup, Map<Address, Appearance> changed) {

@@ -97,6 +97,15 @@ final class FingerTables implements TraceSink {
         return spans;
     }
 
+    /** Whether a member knows that it owns the start of a span. If not, a finger that points at the member itself is unfilled. */
+    private boolean ownsStart(Linked member, Span span) {
+        Peer self = member.self();
+        IdSpace space = config.format().space();
+        return member.predecessor()
+                .map(before -> space.isWithin(space.fingerStart(self.id(), span.first), before.id(), self.id()))
+                .orElse(member.successors().equals(List.of(self)));
+    }
+
     /** Each span has one row, because most of 160 fingers are the successor. If identifiers are long, a row shows only its first start. */
     private Table table(Linked member, String title, String heading) {
         Peer self = member.self();
@@ -107,20 +116,27 @@ final class FingerTables implements TraceSink {
                 Column.words("finger", heading),
                 Column.words("start", ""),
                 Column.words("", "start"),
-                Column.words("id", "member"),
-                Column.words("address", "address"));
+                Column.words("id", ""),
+                Column.words("", "member"),
+                Column.words("address", ""),
+                Column.words("", "address"));
         for (Span span : spans(member)) {
             Peer finger = span.finger;
             String starts = IntStream.range(
                             span.first, space.bits() <= RingReport.SHORT_BITS ? span.end : span.first + 1)
                     .mapToObj(k -> Peer.text(space.fingerStart(self.id(), k)))
                     .collect(Collectors.joining(", "));
+            String address =
+                    finger.equals(self) ? "this node" : finger.address().name();
+            boolean isKnown = !finger.equals(self) || ownsStart(member, span);
             table.row(
                     span.numbers(),
                     Peer.text(space.fingerStart(self.id(), span.first)),
                     starts,
                     finger.toString(),
-                    finger.equals(self) ? "this node" : finger.address().name());
+                    isKnown ? finger.toString() : "?",
+                    address,
+                    isKnown ? address : "not known");
         }
         return table.build();
     }

@@ -115,7 +115,7 @@ class StepsIT extends WithVisitor {
             gossip-lab                   | has joined; originates; duplicate; crashes; first reply; second reply; third reply; declares; removes
             chord-lab                    | joins; has fingers; moves from; hop 1; hop 2; owns
             torrent-server-against-peers | rarest first; chokes peer; optimistic unchoke; last peer; last client
-            cristian-lab                 | asks; reply; T + RTT/2; corrects; (T = 00:00:00.582256)
+            cristian-lab                 | asks; reply; T + RTT/2; connecting; corrects; (T = 00:00:00.582256)
             bully-coordinator-collapses  | crashes; ELECTION; OK; p9 times out; p9 is the new coordinator
             bully-leader-crash           | crashes; ELECTION; OK; p6 times out; p6 is the new coordinator
             """)
@@ -172,8 +172,44 @@ class StepsIT extends WithVisitor {
     }
 
     @Test
-    void aCorrectElectionHasNothingRed() throws IOException, InterruptedException {
-        visitor.open(RING);
+    void aStepShowsItsOwnPartOfAnInstant() throws IOException, InterruptedException {
+        String linksAndMessages = "[drawn().links.filter(([node]) => drawn().nodes[node].name === 'peer1').length, drawn().messages.length]";
+        visitor.open("run gossip-lab");
+
+        for (String seed : List.of("seed3", "seed2")) {
+            stepUntil("drawn().caption === 'peer1 registers with " + seed + "'");
+            assertEquals("peer1->" + seed + " Register#1", visitor.read("drawn().messages.find(each => each.box).identity"));
+        }
+        stepUntil("drawn().caption.includes('third reply')");
+        assertEquals("9,0", visitor.read(linksAndMessages));
+        visitor.press(Keys.RIGHT);
+        assertEquals("8,2", visitor.read(linksAndMessages));
+    }
+
+    @Test
+    void anUnfilledFingerNamesNoMember() throws IOException, InterruptedException {
+        String lastFinger = "drawn().nodes[drawn().caption[1] - 1].look.tables[0].rows.at(-1).slice(-2)";
+        visitor.open("run chord-lab");
+
+        visitor.press(Keys.RIGHT);
+        assertEquals("191,this node", visitor.read(lastFinger));
+        stepUntil("drawn().caption.startsWith('n3 joins')");
+        assertEquals("?,not known", visitor.read(lastFinger));
+    }
+
+    @Test
+    void aDetectorCountsFinds() throws IOException, InterruptedException {
+        visitor.open("run arbitrage-bellman-ford");
+
+        captions(Keys.RIGHT, 15);
+
+        assertEquals("1 find", visitor.read("drawn().nodes.find(node => node.name === 'detector').look.label.split(',')[0]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RING, "run chord-lab"})
+    void aCorrectRunHasNothingRed(String command) throws IOException, InterruptedException {
+        visitor.open(command);
 
         for (int step = 0; step < 18; step++) {
             visitor.press(Keys.RIGHT);
