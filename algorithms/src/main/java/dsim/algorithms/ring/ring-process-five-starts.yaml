@@ -16,8 +16,7 @@ nodes:
   p:
     run: ring
     count: 8
-    # The timeouts leave room for a slower network and a larger ring.
-    params: {initial-leader: none, elect-on-start: false, answer-within: 1s, coordinator-within: 1min}
+    params: {initial-leader: none, elect-on-start: false}
 
 workload:
   - {at: 1s, do: elect, node: p5, else: p1}

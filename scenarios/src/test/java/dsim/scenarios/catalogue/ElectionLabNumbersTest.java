@@ -73,7 +73,7 @@ class ElectionLabNumbersTest {
 
     /** Two laps have 2n messages, and all nodes know the leader before the last hop. */
     @ParameterizedTest
-    @CsvSource({"8, 10", "8, 300", "250, 10", "300, 10"})
+    @CsvSource({"8, 10", "8, 200", "250, 10", "300, 10"})
     void aRingNeedsTwoLaps(int n, int millis) {
         WorkedExample.of(
                         directory, "ring-process-five-starts", "nodes.p.count=" + n, "network.latency=" + millis + "ms")
@@ -90,14 +90,14 @@ class ElectionLabNumbersTest {
                         2 * n + " acknowledgements");
     }
 
-    /** The first lap has seven hops of 10 ms, and waits 1 s for p8. The announcement reaches p7 after two hops, and p4 after six. */
+    /** The first lap has seven hops of 10 ms, and waits 500 ms for p8. The announcement reaches p7 after two hops, and p4 after six. */
     @Test
     void aRingSkipsADeadNode() {
         WorkedExample.of(directory, "ring-process-five-starts", "faults=[{at: 500ms, crash: p8}]")
                 .hasVerdict("pass")
-                .has("/metrics/election.duration", 1.13)
+                .has("/metrics/election.duration", 0.63)
                 .prints(
-                        "2.090 s p7 leads",
+                        "1.590 s p7 leads",
                         "15 messages (8 ELECTION, 7 COORDINATOR)",
                         "14 acknowledgements",
                         "29 messages");

@@ -41,8 +41,8 @@ class LateAnswersTest {
         "gcd-greetings --latency 376ms, nodes.client.params.answer-within",
         "gcd-greetings --latency 1251ms, nodes.client.params.gcd-within",
         "gcd-greetings --partition m1@0s, ''",
-        "ring-process-five-starts --latency 499ms, ''",
-        "ring-process-five-starts --latency 501ms, nodes.p.params.answer-within",
+        "ring-process-five-starts --latency 249ms, ''",
+        "ring-process-five-starts --latency 251ms, nodes.p.params.answer-within",
         "cristian-lab --latency 4999ms --until 30s, ''",
         "cristian-lab --latency 6s --until 30s, nodes.phone.params.answer-within",
         "gossip-lab --latency 3s --until 15s, nodes.peer.params.answer-within"
