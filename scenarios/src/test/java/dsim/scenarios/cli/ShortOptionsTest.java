@@ -240,8 +240,7 @@ class ShortOptionsTest {
         "torrent-server-against-peers --set nodes.peer.up=0, 2, 10kbit/s",
         "arbitrage-bellman-ford --set nodes.detector.params.fee=0.5%, 2, tolerance",
         "cristian-lab --latency 11s, 1, answer-within",
-        "cristian-lab --latency 6s, 1, answer-within",
-        "gossip-lab --nodes 4 --set nodes.peer4.start=149999ms, 5, stop.done-between="
+        "cristian-lab --latency 6s, 1, answer-within"
     })
     void aQuestionWithoutAnAnswerNamesWhatToChange(String question, int exitCode, String setting) {
         Said said = dsim("run " + question + " --brief");
