@@ -46,6 +46,7 @@ class StoredFilesTest {
     private static final String NINTH = "0.8.0";
     private static final String TENTH = "0.9.0";
     private static final String ELEVENTH = "0.10.0";
+    private static final String TWELFTH = "0.11.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -57,7 +58,7 @@ class StoredFilesTest {
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
         for (String release :
-                List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH)) {
+                List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -159,13 +160,31 @@ class StoredFilesTest {
         shell.run("replay", ELEVENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "three",
+                "short-options",
+                "storm-beside-plan",
+                "price-file",
+                "gossip-lab",
+                "chord-lab",
+                "cristian-lab",
+                "berkeley-lab",
+                "gcd-birthday-election",
+                "election-under-loss"
+            })
+    void ofTheTwelfthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", TWELFTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
     @Test
     void nameTheCorrectionOfAnswersThatWereDecodedAsRequests() {
         shell.run("replay", ELEVENTH + "/cristian-lab").assertSays(ExitCode.DIVERGED, "dsim, revision 18");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -175,7 +194,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");

@@ -96,7 +96,8 @@ public final class PageSimulator {
             String name, String yaml, ImmutableMap<String, String> settings, String source, ParseResult parsed) {
         Scenario scenario = parsed.orThrow();
         Changes changes = Changes.in(new Changes(settings).asOverrides());
-        Command command = source.isEmpty() ? command(name + ".yaml", yaml, ImmutableMap.of()) : command(source, yaml, settings);
+        Command command =
+                source.isEmpty() ? command(name + ".yaml", yaml, ImmutableMap.of()) : command(source, yaml, settings);
         DrawnRun drawn = DrawnRun.of(scenario, progress(scenario));
         Document report = Untested.of(parsed.setAside())
                 .addTo(drawn.report()
@@ -132,10 +133,11 @@ public final class PageSimulator {
 
     private static Command command(String source, String yaml, ImmutableMap<String, String> settings) {
         ResourceLoader file = ResourceLoader.only(source, yaml.getBytes(StandardCharsets.UTF_8));
-        Tree.Mapping scenario = ScenarioReader.merged(source, file, Overrides.none()).orElseThrow();
+        Tree.Mapping scenario =
+                ScenarioReader.merged(source, file, Overrides.none()).orElseThrow();
         ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
-        settings.forEach((path, value) ->
-                words.addAll(path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
+        settings.forEach((path, value) -> words.addAll(
+                path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
         return new Command(words.build());
     }
 

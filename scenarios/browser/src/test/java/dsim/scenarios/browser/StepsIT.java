@@ -173,12 +173,14 @@ class StepsIT extends WithVisitor {
 
     @Test
     void aStepShowsItsOwnPartOfAnInstant() throws IOException, InterruptedException {
-        String linksAndMessages = "[drawn().links.filter(([node]) => drawn().nodes[node].name === 'peer1').length, drawn().messages.length]";
+        String linksAndMessages =
+                "[drawn().links.filter(([node]) => drawn().nodes[node].name === 'peer1').length, drawn().messages.length]";
         visitor.open("run gossip-lab");
 
         for (String seed : List.of("seed3", "seed2")) {
             stepUntil("drawn().caption === 'peer1 registers with " + seed + "'");
-            assertEquals("peer1->" + seed + " Register#1", visitor.read("drawn().messages.find(each => each.box).identity"));
+            assertEquals(
+                    "peer1->" + seed + " Register#1", visitor.read("drawn().messages.find(each => each.box).identity"));
         }
         stepUntil("drawn().caption.includes('third reply')");
         assertEquals("9,0", visitor.read(linksAndMessages));
@@ -203,7 +205,9 @@ class StepsIT extends WithVisitor {
 
         captions(Keys.RIGHT, 15);
 
-        assertEquals("1 find", visitor.read("drawn().nodes.find(node => node.name === 'detector').look.label.split(',')[0]"));
+        assertEquals(
+                "1 find",
+                visitor.read("drawn().nodes.find(node => node.name === 'detector').look.label.split(',')[0]"));
     }
 
     @ParameterizedTest
