@@ -174,7 +174,7 @@ class StepsIT extends WithVisitor {
     @Test
     void aStepShowsItsOwnPartOfAnInstant() throws IOException, InterruptedException {
         String linksAndMessages =
-                "[drawn().links.filter(([node]) => drawn().nodes[node].name === 'peer1').length, drawn().messages.length]";
+                "[drawn().links.filter(([node]) => node === 'peer1').length, drawn().messages.length]";
         visitor.open("run gossip-lab");
 
         for (String seed : List.of("seed3", "seed2")) {
