@@ -60,6 +60,11 @@ public interface Context<M, T> {
      */
     void close(Address peer);
 
+    /** Internal: during {@link Actor#onDisconnect}, the true cause if a live host knows more than the reason says. */
+    default Optional<DisconnectCause> disconnectCause() {
+        return Optional.empty();
+    }
+
     /**
      * Sets a timer. Replaces an equal timer. A crash cancels all timers.
      *

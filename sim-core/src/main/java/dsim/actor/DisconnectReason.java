@@ -3,7 +3,7 @@ package dsim.actor;
 /** Why a connection has ended or could not be opened. */
 public enum DisconnectReason {
 
-    /** The peer does not listen, or is down. */
+    /** The peer does not listen, or is down. In a live run, this machine may also have no route to the peer. */
     REFUSED("connection refused"),
 
     /** The peer has closed the connection after everything it had sent. */

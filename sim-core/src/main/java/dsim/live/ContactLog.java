@@ -3,6 +3,7 @@ package dsim.live;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.live.control.Contacts;
 import io.netty.channel.Channel;
@@ -10,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Collects the {@link Contacts} of a host. */
@@ -21,6 +23,7 @@ final class ContactLog {
 
     private final Set<Address> reached = new LinkedHashSet<>();
     private final Map<Address, DisconnectReason> failed = new LinkedHashMap<>();
+    private final Map<Address, DisconnectCause> causes = new LinkedHashMap<>();
     private final Set<Channel> outgoing = new LinkedHashSet<>();
     private boolean hasAccepted;
 
@@ -35,9 +38,10 @@ final class ContactLog {
         }
     }
 
-    void onNotConnected(Address peer, DisconnectReason reason) {
+    void onNotConnected(Address peer, DisconnectReason reason, Optional<DisconnectCause> cause) {
         if (failed.size() < ADDRESSES_MAX) {
             failed.put(peer, reason);
+            cause.ifPresentOrElse(known -> causes.put(peer, known), () -> causes.remove(peer));
         }
     }
 
@@ -47,6 +51,7 @@ final class ContactLog {
     }
 
     Contacts contacts() {
-        return new Contacts(ImmutableSet.copyOf(reached), ImmutableMap.copyOf(failed), hasAccepted);
+        return new Contacts(
+                ImmutableSet.copyOf(reached), ImmutableMap.copyOf(failed), ImmutableMap.copyOf(causes), hasAccepted);
     }
 }

@@ -2,8 +2,10 @@ package dsim.live;
 
 import dsim.actor.Address;
 import dsim.actor.ByteString;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
+import java.util.Optional;
 
 /** An input of a node. Each node numbers its connections from 1, in the order in which they were opened or accepted. */
 public sealed interface Input {
@@ -35,7 +37,13 @@ public sealed interface Input {
     record Stored(ByteString message) implements Input {}
 
     /** A connection has ended, or could not be opened. */
-    record Ended(int connection, DisconnectReason reason) implements Input {}
+    record Ended(int connection, DisconnectReason reason, Optional<DisconnectCause> cause) implements Input {
+
+        /** An end that its reason describes fully. */
+        public Ended(int connection, DisconnectReason reason) {
+            this(connection, reason, Optional.empty());
+        }
+    }
 
     /** A datagram is received. */
     record Packet(Address from, ByteString bytes) implements Input {}

@@ -5,6 +5,7 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.Context;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Observation;
 import dsim.actor.Storage;
@@ -77,6 +78,9 @@ final class LiveNode implements Context<Object, Object> {
 
     /** When the bytes arrived that are being read. */
     private long readAt;
+
+    /** The cause for which a connection ends in the current step. */
+    private Optional<DisconnectCause> disconnectCause = Optional.empty();
 
     /** The wall clock time of the current step, if the actor has read it. */
     private @Nullable Instant clock;
@@ -277,7 +281,7 @@ final class LiveNode implements Context<Object, Object> {
         receiveStored(at, framing.read(recorded));
     }
 
-    void end(long at, Connection connection, DisconnectReason reason) {
+    void end(long at, Connection connection, DisconnectReason reason, Optional<DisconnectCause> cause) {
         if (reason == DisconnectReason.CLOSED && framing.recordsMessages()) {
             readAt = at;
             connections.readLast(connection);
@@ -288,9 +292,11 @@ final class LiveNode implements Context<Object, Object> {
                     if (reason == DisconnectReason.CLOSED && !framing.recordsMessages()) {
                         connections.readLast(connection);
                     }
+                    disconnectCause = cause;
                     connections.end(connection, reason);
+                    disconnectCause = Optional.empty();
                 },
-                () -> new Input.Ended(connection.number, reason));
+                () -> new Input.Ended(connection.number, reason, cause));
     }
 
     void receiveDatagram(long at, Address from, ByteBuffer datagram) {
@@ -364,7 +370,7 @@ final class LiveNode implements Context<Object, Object> {
 
     void onDisconnect(Address peer, DisconnectReason reason) {
         log.effect(() -> "is disconnected from " + peer + ": " + reason);
-        log.disconnected(peer, reason);
+        log.disconnected(peer, reason, disconnectCause);
         invoke(reason, each -> each.onDisconnect(peer, reason));
     }
 
@@ -487,6 +493,11 @@ final class LiveNode implements Context<Object, Object> {
     @Override
     public void close(Address peer) {
         connections.close(peer);
+    }
+
+    @Override
+    public Optional<DisconnectCause> disconnectCause() {
+        return disconnectCause;
     }
 
     @Override

@@ -136,7 +136,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         } else if (input instanceof Input.Stored stored) {
             node.receiveStored(now, stored.message());
         } else if (input instanceof Input.Ended ended) {
-            node.end(now, connection(node, ended.connection()), ended.reason());
+            node.end(now, connection(node, ended.connection()), ended.reason(), ended.cause());
         } else if (input instanceof Input.Packet packet) {
             node.receiveDatagram(
                     now, packet.from(), ByteBuffer.wrap(packet.bytes().toByteArray()));

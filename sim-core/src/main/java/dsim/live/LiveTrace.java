@@ -2,12 +2,14 @@ package dsim.live;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
 import dsim.trace.TraceDispatcher;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
+import java.util.Optional;
 
 /** Sends the trace events of all nodes of a host to the registered sinks. */
 final class LiveTrace {
@@ -54,8 +56,8 @@ final class LiveTrace {
         dispatcher.emit(Kind.DROP, at, client, node, request, 0, 0, DropReason.DOWN.toString());
     }
 
-    void disconnected(long at, Address node, Address peer, DisconnectReason reason) {
-        dispatcher.emit(Kind.DISCONNECT, at, node, peer, reason, 0, 0, reason.name());
+    void disconnected(long at, Address node, Address peer, DisconnectReason reason, Optional<DisconnectCause> cause) {
+        dispatcher.emitDisconnect(at, node, peer, reason, cause);
     }
 
     /** Thrown when a sink throws, possibly during a handler. An error, so that the actor is not held responsible. */

@@ -3,6 +3,7 @@ package dsim.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
@@ -105,8 +106,8 @@ final class StepLog {
         trace.emit(Kind.DELIVER, now, address, from, message, 0, "");
     }
 
-    void disconnected(Address peer, DisconnectReason reason) {
-        trace.disconnected(now, address, peer, reason);
+    void disconnected(Address peer, DisconnectReason reason, Optional<DisconnectCause> cause) {
+        trace.disconnected(now, address, peer, reason, cause);
     }
 
     void droppedOutbound(Address to, Object message, DropReason reason) {

@@ -2,7 +2,10 @@ package dsim.trace;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
+import dsim.actor.DisconnectReason;
 import dsim.trace.TraceEvent.Kind;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the events of a run to its sinks, in the order in which the sinks were registered, but first to its digest. */
@@ -93,6 +96,14 @@ public final class TraceDispatcher {
             reader.onPartsOfFault(parts);
         }
         emit(kind, timeNanos, TraceEvent.noNode(), text);
+    }
+
+    /** Internal: emits the end of a live connection. The digest does not cover the cause. */
+    public void emitDisconnect(
+            long timeNanos, Address node, Address peer, DisconnectReason reason, Optional<DisconnectCause> cause) {
+        event.setDisconnectCause(cause);
+        emit(Kind.DISCONNECT, timeNanos, node, peer, reason, 0, 0, reason.name());
+        event.setDisconnectCause(Optional.empty());
     }
 
     /** Calls {@link TraceSink#onLostWithConnection} of the sinks that read drops. */

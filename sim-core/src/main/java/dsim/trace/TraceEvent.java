@@ -1,8 +1,10 @@
 package dsim.trace;
 
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An event of a run. The host passes the same object for every event, so that tracing allocates no memory; a sink that stores
@@ -78,6 +80,7 @@ public final class TraceEvent {
     private int bytes;
     private String reason = NO_REASON;
     private String faultKind = "";
+    private Optional<DisconnectCause> disconnectCause = Optional.empty();
 
     /** Sets the fields for the next event, which concerns one node or none ({@link #noNode()}). */
     public TraceEvent set(Kind kind, long timeNanos, Address node, Object subject) {
@@ -184,6 +187,16 @@ public final class TraceEvent {
         return this;
     }
 
+    /** Internal: the true cause of a {@link Kind#DISCONNECT}, if a live host knows more than the reason says. */
+    public Optional<DisconnectCause> disconnectCause() {
+        return disconnectCause;
+    }
+
+    TraceEvent setDisconnectCause(Optional<DisconnectCause> cause) {
+        disconnectCause = cause;
+        return this;
+    }
+
     /** Whether this is the drop of a client's action, whose node is down. An action is no message: it is never sent. */
     public boolean isRefusedAction() {
         return kind == Kind.DROP && message == 0 && node.port() == 0;
@@ -193,7 +206,8 @@ public final class TraceEvent {
     public TraceEvent copy() {
         return new TraceEvent()
                 .set(index, kind, timeNanos, node, peer, subject, message, bytes, reason)
-                .setFaultKind(faultKind);
+                .setFaultKind(faultKind)
+                .setDisconnectCause(disconnectCause);
     }
 
     /** @deprecated use {@link #noNode} */

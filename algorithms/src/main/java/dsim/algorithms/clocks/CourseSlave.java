@@ -3,6 +3,7 @@ package dsim.algorithms.clocks;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
@@ -115,7 +116,7 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
     @Override
     public void onDisconnect(Address master, DisconnectReason why) {
         context.cancelTimer(Timer.REPORT);
-        context.emit(new MasterDisconnected(master, why.description()));
+        context.emit(new MasterDisconnected(master, DisconnectCause.describe(why, context.disconnectCause())));
     }
 
     @Override

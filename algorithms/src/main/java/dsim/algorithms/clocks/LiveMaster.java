@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Section;

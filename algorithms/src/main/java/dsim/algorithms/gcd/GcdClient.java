@@ -116,9 +116,9 @@ public final class GcdClient implements Actor<GroupMessage, GcdClient.Timer> {
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
         if (greeted.contains(peer)) {
-            isDone(peer, new MemberUnreachable(peer, GcdObservation.why(why)));
+            isDone(peer, new MemberUnreachable(peer, GcdObservation.why(why, context.disconnectCause())));
         } else if (!isListed && peer.equals(gcd)) {
-            noGcd(GcdObservation.why(why));
+            noGcd(GcdObservation.why(why, context.disconnectCause()));
         }
     }
 

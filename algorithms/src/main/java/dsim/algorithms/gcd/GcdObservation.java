@@ -2,11 +2,13 @@ package dsim.algorithms.gcd;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Observation;
 import dsim.algorithms.election.ProcessId;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The events that the nodes of labs 1 and 2 report, apart from elections. */
@@ -55,6 +57,11 @@ public sealed interface GcdObservation extends Observation {
     record FailureFeigned(Duration length) implements GcdObservation {}
 
     /** Why a request has no answer, as a clause. */
+    static String why(DisconnectReason reason, Optional<DisconnectCause> cause) {
+        return cause.map(DisconnectCause::description).orElse(why(reason));
+    }
+
+    /** Why a request has no answer, if no cause beside the reason is known. */
     static String why(DisconnectReason reason) {
         return reason == DisconnectReason.CLOSED
                 ? "closed without an answer"

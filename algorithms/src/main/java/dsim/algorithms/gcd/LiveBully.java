@@ -14,7 +14,6 @@ import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.gcd.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Section;

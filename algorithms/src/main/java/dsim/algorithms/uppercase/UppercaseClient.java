@@ -3,6 +3,7 @@ package dsim.algorithms.uppercase;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
@@ -52,7 +53,7 @@ public final class UppercaseClient implements Actor<Text, UppercaseClient.Timer>
         finish(
                 why == DisconnectReason.CLOSED
                         ? "the server closed the connection without an answer"
-                        : why.description());
+                        : DisconnectCause.describe(why, context.disconnectCause()));
     }
 
     @Override

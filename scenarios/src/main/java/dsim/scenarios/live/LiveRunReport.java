@@ -225,6 +225,7 @@ public final class LiveRunReport {
         findings.reach()
                 .filter(reach -> reach.known() > 0 || !hasFailed)
                 .ifPresent(reach -> sentences.addAll(reach.sentences(findings.hasTroubleLasted() || hasFailed)));
+        findings.cause().ifPresent(cause -> sentences.remove(cause + ".")); // the failure already gives this advice
         if (result.findings().isEmpty() && adviser.peers().isPresent()) {
             sentences.add(
                     "This recording is from an earlier release, which did not store whether the run reached its peers.");

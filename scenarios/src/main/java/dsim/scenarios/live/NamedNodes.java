@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableBiMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
+import dsim.actor.DisconnectReason;
 import dsim.actor.Storage;
 import dsim.codec.Schema;
 import dsim.trace.Digest;
@@ -62,6 +63,10 @@ final class NamedNodes implements TraceSink {
                     event.faultKind(),
                     event.subject().toString(),
                     partsOfFault);
+            return;
+        } else if (event.kind() == TraceEvent.Kind.DISCONNECT && subject instanceof DisconnectReason reason) {
+            dispatcher.emitDisconnect(
+                    event.timeNanos(), nameOf(event.node()), nameOf(event.peer()), reason, event.disconnectCause());
             return;
         }
         dispatcher.emit(

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.live.control.Contacts;
@@ -110,16 +111,20 @@ public final class PeerWatch implements TraceSink {
                 .forEach(known::add);
         Contacts contacts = host.contacts();
         ImmutableMultiset.Builder<DisconnectReason> failures = ImmutableMultiset.builder();
+        ImmutableMultiset.Builder<DisconnectCause.Kind> causes = ImmutableMultiset.builder();
         int reached = 0;
         int silent = 0;
         boolean isOverdue = false;
         for (Address peer : known) {
             long waited = now - firstSentAt.getOrDefault(peer.toString(), now);
             DisconnectReason failure = contacts.failed().get(peer);
+            DisconnectCause cause = contacts.causes().get(peer);
             if (contacts.reached().contains(peer) || heard.contains(peer.toString())) {
                 reached++;
                 isOverdue |=
                         waited > peers.connectWithin().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+            } else if (cause != null) {
+                causes.add(cause.kind());
             } else if (failure != null) {
                 failures.add(failure);
             } else if (waited > SILENT_AFTER_NANOS) {
@@ -134,6 +139,7 @@ public final class PeerWatch implements TraceSink {
                 known.size(),
                 reached,
                 failures.build(),
+                causes.build(),
                 silent,
                 wasReached,
                 isOverdue && (observer.needsCaller() || !arePeersLocal),

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.document.Answer;
 import dsim.document.Facts;
@@ -24,6 +25,7 @@ import java.util.Objects;
  * @param known the number of peers that the nodes have heard of
  * @param reached how many of them have accepted a connection or sent a message
  * @param failures why connections to the other known peers could not be opened
+ * @param causes the failures whose true cause is known; {@code failures} does not count them
  * @param silent how many of the other known peers have left messages unanswered for some time
  * @param wasReached whether another program has reached a node
  * @param isOverdue whether a reached peer should have connected back by now
@@ -34,6 +36,7 @@ public record Reach(
         int known,
         int reached,
         ImmutableMultiset<DisconnectReason> failures,
+        ImmutableMultiset<DisconnectCause.Kind> causes,
         int silent,
         boolean wasReached,
         boolean isOverdue,
@@ -61,7 +64,13 @@ public record Reach(
      */
     private boolean isBlocked() {
         boolean networkWorks = reached > 0 || (wasReached && ThisMachine.has(listen));
-        return silent > 0 || failures.size() > (networkWorks ? failures.count(DisconnectReason.REFUSED) : 0);
+        return silent > 0
+                || !causes.isEmpty()
+                || failures.size() > (networkWorks ? failures.count(DisconnectReason.REFUSED) : 0);
+    }
+
+    private int failed() {
+        return failures.size() + causes.size() + silent;
     }
 
     private String counts() {
@@ -74,10 +83,11 @@ public record Reach(
     private String others() {
         List<String> parts = new ArrayList<>();
         failures.forEachEntry((reason, count) -> parts.add(reason.description() + ": " + count));
+        causes.forEachEntry((cause, count) -> parts.add(cause.description() + ": " + count));
         if (silent > 0) {
             parts.add("no answer: " + silent);
         }
-        int untried = known - reached - failures.size() - silent;
+        int untried = known - reached - failed();
         if (untried > 0) {
             parts.add("no contact yet: " + untried);
         }
@@ -98,6 +108,8 @@ public record Reach(
     private String outgoingAdvice() {
         if (!isBlocked()) {
             return "";
+        } else if (!causes.isEmpty()) {
+            return causes.iterator().next().advice() + ".";
         } else if (failures.contains(DisconnectReason.UNRESOLVED)) {
             return "This machine cannot resolve the host name of a peer. Let the peers use IP addresses.";
         } else if (silent > 0 || failures.contains(DisconnectReason.TIMED_OUT)) {
@@ -129,21 +141,21 @@ public record Reach(
                 "",
                 new Fact("known", "", known),
                 new Fact("reached", "", reached),
-                new Fact("failed", "", failures.size() + silent),
+                new Fact("failed", "", failed()),
                 new Fact("wasReached", "", wasReached));
     }
 
     /** All components, for a recording. */
     ImmutableMap<String, Object> json() {
-        Map<String, Integer> byReason = new LinkedHashMap<>();
-        failures.forEachEntry((reason, count) -> byReason.put(reason.name(), count));
         return ImmutableMap.of(
                 "known",
                 known,
                 "reached",
                 reached,
                 "failures",
-                byReason,
+                byName(failures),
+                "causes",
+                byName(causes),
                 "silent",
                 silent,
                 "wasReached",
@@ -156,21 +168,33 @@ public record Reach(
                 listen.toString());
     }
 
-    static Reach parse(Map<?, ?> json) throws BrokenRecordException {
-        ImmutableMultiset.Builder<DisconnectReason> failures = ImmutableMultiset.builder();
-        if (json.get("failures") instanceof Map<?, ?> byReason) {
-            for (Object reason : byReason.keySet()) {
-                failures.addCopies(
-                        Enums.getIfPresent(DisconnectReason.class, reason.toString())
+    private static Map<String, Integer> byName(ImmutableMultiset<? extends Enum<?>> reasons) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        reasons.forEachEntry((reason, count) -> counts.put(reason.name(), count));
+        return counts;
+    }
+
+    private static <E extends Enum<E>> ImmutableMultiset<E> reasons(Map<?, ?> json, String name, Class<E> type)
+            throws BrokenRecordException {
+        ImmutableMultiset.Builder<E> reasons = ImmutableMultiset.builder();
+        if (json.get(name) instanceof Map<?, ?> counts) {
+            for (Object reason : counts.keySet()) {
+                reasons.addCopies(
+                        Enums.getIfPresent(type, reason.toString())
                                 .toJavaUtil()
                                 .orElseThrow(() -> new BrokenRecordException("unknown reason '" + reason + "'")),
-                        count(byReason, reason.toString()));
+                        count(counts, reason.toString()));
             }
         }
+        return reasons.build();
+    }
+
+    static Reach parse(Map<?, ?> json) throws BrokenRecordException {
         return new Reach(
                 count(json, "known"),
                 count(json, "reached"),
-                failures.build(),
+                reasons(json, "failures", DisconnectReason.class),
+                reasons(json, "causes", DisconnectCause.Kind.class),
                 count(json, "silent"),
                 Objects.equals(json.get("wasReached"), true),
                 Objects.equals(json.get("isOverdue"), true),

@@ -8,7 +8,6 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.live.EndpointException;
 import dsim.live.LiveSummary;
 import dsim.scenarios.model.Group;
@@ -69,6 +68,7 @@ class PeerWatchIT {
                             1,
                             0,
                             ImmutableMultiset.of(DisconnectReason.REFUSED),
+                            ImmutableMultiset.of(),
                             0,
                             false,
                             false,
@@ -83,7 +83,10 @@ class PeerWatchIT {
         try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Reach reach = runUntil(open(peer.getLocalPort()), peer.getLocalPort(), now -> now.reached() > 0);
 
-            assertEquals(new Reach(1, 1, ImmutableMultiset.of(), 0, false, true, true, reach.listen()), reach);
+            assertEquals(
+                    new Reach(
+                            1, 1, ImmutableMultiset.of(), ImmutableMultiset.of(), 0, false, true, true, reach.listen()),
+                    reach);
             assertEquals(2, reach.sentences(true).size(), "the counts and the advice");
         }
     }

@@ -22,6 +22,7 @@ class StepJsonTest {
                 "'input': 'dropped','connection': 1,'what': 'a frame','size': 3,'why': 'QUEUE_FULL'",
                 "'input': 'stored','hex': '00ff'",
                 "'input': 'ended','connection': 1,'why': 'CLOSED'",
+                "'input': 'ended','connection': 1,'why': 'REFUSED','cause': 'NOT_SENT','detail': 'Permission denied'",
                 "'input': 'packet','peer': '127.0.0.1:9000','hex': '00ff'",
                 "'input': 'unsent','peer': '127.0.0.1:9000','why': 'NO_SUCH_NODE'",
                 "'input': 'timer','number': 7"

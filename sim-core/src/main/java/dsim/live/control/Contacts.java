@@ -3,6 +3,7 @@ package dsim.live.control;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 
 /**
@@ -11,7 +12,11 @@ import dsim.actor.DisconnectReason;
  *
  * @param reached the addresses that have accepted a connection
  * @param failed the addresses at which an attempt to connect has failed, with the latest reason
+ * @param causes the true causes of these failures, where the reason alone would mislead
  * @param hasAccepted whether another program has connected to a node of the host
  */
 public record Contacts(
-        ImmutableSet<Address> reached, ImmutableMap<Address, DisconnectReason> failed, boolean hasAccepted) {}
+        ImmutableSet<Address> reached,
+        ImmutableMap<Address, DisconnectReason> failed,
+        ImmutableMap<Address, DisconnectCause> causes,
+        boolean hasAccepted) {}

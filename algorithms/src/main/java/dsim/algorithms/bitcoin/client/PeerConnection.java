@@ -203,6 +203,9 @@ final class PeerConnection {
         } else if (isOpen) {
             task.orElseThrow().onDisconnect(why);
             return;
+        } else if (context.disconnectCause().isPresent()) {
+            fail(Failure.UNREACHABLE, context.disconnectCause().get().description());
+            return;
         }
         switch (why) {
             case REFUSED -> fail(Failure.REFUSED, "connection refused");

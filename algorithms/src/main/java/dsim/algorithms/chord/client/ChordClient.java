@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
@@ -216,7 +217,8 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
     public void onDisconnect(Address peer, DisconnectReason why) {
         String reason = why.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         if (peer.equals(node.address()) && (why != DisconnectReason.CLOSED || !format.isOfCourse())) {
-            onUnreachable("connection " + reason);
+            onUnreachable(
+                    context.disconnectCause().map(DisconnectCause::description).orElse("connection " + reason));
         } else {
             calls.onDisconnect(peer);
         }

@@ -10,7 +10,6 @@ import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.Unreachable;
 import dsim.algorithms.chord.protocol.Peer;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;

@@ -12,7 +12,6 @@ import dsim.algorithms.gossip.metrics.DeathReports;
 import dsim.algorithms.gossip.metrics.GossipAnswer;
 import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Section;

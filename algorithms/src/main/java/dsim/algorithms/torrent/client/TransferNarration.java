@@ -1,6 +1,7 @@
 package dsim.algorithms.torrent.client;
 
 import dsim.actor.ByteString;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.TrackerMessage;
@@ -42,7 +43,8 @@ final class TransferNarration implements Function<TraceEvent, Optional<String>> 
             return Optional.of("the tracker " + peer
                     + (subject == DisconnectReason.MALFORMED
                             ? " sends an invalid answer"
-                            : " is unreachable: " + ((DisconnectReason) subject).description()));
+                            : " is unreachable: "
+                                    + DisconnectCause.describe((DisconnectReason) subject, event.disconnectCause())));
         } else if (subject instanceof Joined joined) {
             return Optional.of("has " + joined.pieces() + " of " + (joined.pieces() + joined.missing()) + " pieces");
         } else if (subject instanceof PieceCorrupt corrupt) {

@@ -1,6 +1,7 @@
 package dsim.algorithms.torrent.client;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithms.torrent.protocol.PeerMessage;
@@ -101,7 +102,7 @@ final class TransferReport implements LiveObserver {
             case DROP -> dropped++;
             case DISCONNECT -> {
                 if (event.peer().host().equals(tracker.address().toString())) {
-                    onTrackerGone((DisconnectReason) subject);
+                    onTrackerGone((DisconnectReason) subject, event.disconnectCause());
                 }
             }
             case OBSERVATION -> observe(subject);
@@ -109,11 +110,11 @@ final class TransferReport implements LiveObserver {
         }
     }
 
-    private void onTrackerGone(DisconnectReason why) {
+    private void onTrackerGone(DisconnectReason why, Optional<DisconnectCause> cause) {
         if (why == DisconnectReason.MALFORMED) {
             trackerProblem = Optional.of("sends an invalid answer");
         } else if (trackerProblem.equals(Optional.of(SILENT))) {
-            trackerProblem = Optional.of(SILENT + ": " + why.description());
+            trackerProblem = Optional.of(SILENT + ": " + DisconnectCause.describe(why, cause));
         }
     }
 

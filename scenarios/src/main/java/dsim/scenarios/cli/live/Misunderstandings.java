@@ -42,6 +42,7 @@ final class Misunderstandings implements TraceSink {
     private final ImmutableMap<String, Address> nodes;
     private final Alternatives alternatives;
     private final Consumer<String> output;
+    private final NetworkAdvice network = new NetworkAdvice();
 
     /** The host and the bytes of each report. A program that calls again has another port, but needs no second report. */
     private final Set<List<Object>> reported = new HashSet<>();
@@ -73,6 +74,7 @@ final class Misunderstandings implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
+        network.on(event);
         hasSent |= event.kind() == TraceEvent.Kind.SEND;
         if (event.kind() == TraceEvent.Kind.DELIVER
                 && !event.peer().equals(Storage.ADDRESS)
@@ -232,6 +234,7 @@ final class Misunderstandings implements TraceSink {
                                         .map(option -> ". If waiting does not help, try another " + option)
                                         .orElse("")
                         : sentences(each, isSuspect(each, hasGivenUp)))
+                .or(() -> network.of(host.contacts()).filter(any -> understood.isEmpty()))
                 .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
                         .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
                 .or(() -> alternatives

@@ -11,7 +11,6 @@ import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.live.control.Contacts;
 import dsim.live.control.Conversation;
 import dsim.live.control.Conversation.Stage;
@@ -97,7 +96,8 @@ class LiveWarningsTest {
 
     @Test
     void areAbsentIfTheOnlyPeerEndsAfterItHasCalled() {
-        host.contacts = new Contacts(ImmutableSet.of(), ImmutableMap.of(PEER, DisconnectReason.REFUSED), true);
+        host.contacts = new Contacts(
+                ImmutableSet.of(), ImmutableMap.of(PEER, DisconnectReason.REFUSED), ImmutableMap.of(), true);
         watchPeers(false, PEER);
 
         host.pass(60);
@@ -157,7 +157,7 @@ class LiveWarningsTest {
     void blameAFirewallOnlyIfRemotePeersNeverCallBack(
             String ip, boolean needsCaller, int seconds, int sentences, boolean namesFirewall) {
         Address peer = Address.of(ip, 8080);
-        host.contacts = new Contacts(ImmutableSet.of(peer), ImmutableMap.of(), false);
+        host.contacts = new Contacts(ImmutableSet.of(peer), ImmutableMap.of(), ImmutableMap.of(), false);
         watchPeers(needsCaller, peer);
 
         host.pass(seconds);
@@ -173,6 +173,7 @@ class LiveWarningsTest {
         host.contacts = new Contacts(
                 returns ? ImmutableSet.of(restarted) : ImmutableSet.of(),
                 ImmutableMap.of(PEER, DisconnectReason.REFUSED),
+                ImmutableMap.of(),
                 returns);
         watchPeers(true, PEER, restarted);
 

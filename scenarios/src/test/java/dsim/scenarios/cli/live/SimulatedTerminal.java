@@ -116,7 +116,8 @@ final class SimulatedTerminal implements TraceSink {
         } else {
             return;
         }
-        host.contacts = new Contacts(ImmutableSet.copyOf(reached), ImmutableMap.copyOf(failed), hasAccepted);
+        host.contacts =
+                new Contacts(ImmutableSet.copyOf(reached), ImmutableMap.copyOf(failed), ImmutableMap.of(), hasAccepted);
         host.conversations = ImmutableList.copyOf(conversations.values());
     }
 

@@ -17,7 +17,7 @@ final class VirtualHost implements HostControl<Object> {
 
     private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::nanos));
     private long now;
-    Contacts contacts = new Contacts(ImmutableSet.of(), ImmutableMap.of(), false);
+    Contacts contacts = new Contacts(ImmutableSet.of(), ImmutableMap.of(), ImmutableMap.of(), false);
     ImmutableList<Conversation> conversations = ImmutableList.of();
 
     void pass(int seconds) {

@@ -1,0 +1,46 @@
+package dsim.scenarios.cli.live;
+
+import dsim.actor.DisconnectCause;
+import dsim.actor.DisconnectReason;
+import dsim.live.control.Contacts;
+import dsim.network.DropReason;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.Optional;
+
+/** Advises a user whose messages never got as far as the other program, because a name is unknown or a route is missing. */
+final class NetworkAdvice implements TraceSink {
+
+    private static final String UNKNOWN_NAME =
+            "This machine cannot resolve the host name. Check its spelling, and your network connection";
+
+    private Optional<String> onDatagrams = Optional.empty();
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() != TraceEvent.Kind.DROP) {
+            return;
+        } else if (event.reason().equals(DropReason.CUT.toString())) {
+            onDatagrams = Optional.of(DisconnectCause.Kind.NO_ROUTE.advice());
+        } else if (event.reason().equals(DropReason.NO_SUCH_NODE.toString())
+                && event.peer().port() != 0) {
+            onDatagrams = Optional.of(UNKNOWN_NAME);
+        }
+    }
+
+    /** The advice without its last full stop. It is empty if any address has refused or timed out, because that address had a route. */
+    Optional<String> of(Contacts contacts) {
+        if (contacts.failed().isEmpty()) {
+            return onDatagrams;
+        }
+        boolean hadRoute = contacts.failed().entrySet().stream()
+                .anyMatch(each -> each.getValue() != DisconnectReason.UNRESOLVED
+                        && !contacts.causes().containsKey(each.getKey()));
+        return hadRoute
+                ? Optional.empty()
+                : Optional.of(contacts.causes().values().stream()
+                        .map(cause -> cause.kind().advice())
+                        .findFirst()
+                        .orElse(UNKNOWN_NAME));
+    }
+}
