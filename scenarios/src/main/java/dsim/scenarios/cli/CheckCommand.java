@@ -6,6 +6,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioSchema;
@@ -51,7 +52,7 @@ final class CheckCommand implements Callable<Integer> {
                             console.call().with("check", "my-scenario.yaml").toString()));
         }
         int exitCode = ExitCode.OK;
-        ScenarioSource source = new ScenarioSource(console);
+        ScenarioSource source = SavedRuns.sourceForReading(console);
         for (String file : files) {
             exitCode = Math.max(exitCode, check(file, source));
         }

@@ -26,6 +26,7 @@ import dsim.scenarios.cli.record.Divergence;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.ReplayReport;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.run.EventText;
@@ -141,7 +142,7 @@ final class DiffCommand implements Callable<Integer> {
         for (String each : change) {
             changed = each.startsWith(SEED) ? changed.withSeed(each.substring(SEED.length())) : changed.withSet(each);
         }
-        ScenarioSource source = new ScenarioSource(console);
+        ScenarioSource source = SavedRuns.source(console, consent);
         Side a = Side.of("A", NamedRun.of(console, source, names.get(0), both, consent), set.values());
         Side b = Side.of(
                 "B",

@@ -18,6 +18,8 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.explore.Bounds;
@@ -51,7 +53,7 @@ final class ExploreCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
+    @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
 
     @Option(
@@ -97,6 +99,9 @@ final class ExploreCommand implements Callable<Integer> {
     @Mixin
     private FailureFiles failures = new FailureFiles();
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     ExploreCommand(Console console) {
         this.console = console;
     }
@@ -104,7 +109,9 @@ final class ExploreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         files.check(console);
-        ParseResult reading = new ScenarioSource(console).valid(nameOrFile, set.overrides(console, Optional.empty()));
+        ScenarioSource source = SavedRuns.source(console, consent);
+        source.warnOfIgnoredEnd(nameOrFile, set.values());
+        ParseResult reading = source.valid(nameOrFile, set.overrides(console, Optional.empty()));
         failures.check(console, reading);
         Scenario scenario = reading.orThrow();
         if (faults.isEmpty()

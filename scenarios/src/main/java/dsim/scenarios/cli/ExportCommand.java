@@ -15,11 +15,11 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.cli.record.ScenarioExport;
 import dsim.scenarios.diagram.Animation;
 import dsim.scenarios.diagram.EventFilter;
@@ -152,8 +152,8 @@ final class ExportCommand implements Callable<Integer> {
             throw new UsageException("--from must not be later than --to");
         }
         Range<Long> time = Range.closed(first, last);
-        NamedRun named =
-                NamedRun.of(console, new ScenarioSource(console), run, set.overrides(console, seed.text()), consent);
+        NamedRun named = NamedRun.of(
+                console, SavedRuns.source(console, consent), run, set.overrides(console, seed.text()), consent);
         EventFilter filter = new EventFilter(
                 time,
                 nodes.isEmpty() ? ImmutableSet.of() : selectedNodes(named.scenario()),

@@ -18,6 +18,8 @@ import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -93,9 +95,12 @@ final class HuntCommand implements Callable<Integer> {
     @Mixin
     private FailureFiles failures = new FailureFiles();
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     HuntCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() -> options.scenario(console));
+        this.changed = Suppliers.memoize(() -> options.scenario(console, SavedRuns.source(console, consent)));
     }
 
     @Override
@@ -103,6 +108,7 @@ final class HuntCommand implements Callable<Integer> {
         options.check(console);
         Overrides overrides = search.overrides(console, changed.get().settings());
         ParseResult reading = changed.get().valid(overrides);
+        changed.get().warnOfIgnoredEnd();
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
         Sweep range = OptionValues.seeds(
@@ -172,6 +178,7 @@ final class HuntCommand implements Callable<Integer> {
         return console.call()
                 .with(ImmutableList.copyOf(Iterables.concat(
                         run,
+                        consent.arguments(),
                         changed.get().argumentsBefore(hunt.plan().settings()),
                         hunt.plan().arguments())));
     }

@@ -29,6 +29,7 @@ import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.cli.record.RequestedRun;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -79,7 +80,7 @@ final class RunCommand implements Callable<Integer> {
     private final ScenarioSource source;
     private final Supplier<ChangedScenario> changed;
 
-    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
+    @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
 
     @Mixin
@@ -120,9 +121,12 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private DebugOption debug = new DebugOption();
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     RunCommand(Console console) {
         this.console = console;
-        this.source = new ScenarioSource(console);
+        this.source = SavedRuns.source(console, consent);
         this.changed = Suppliers.memoize(() -> changeOptions.of(console, source, nameOrFile));
     }
 
@@ -131,6 +135,7 @@ final class RunCommand implements Callable<Integer> {
         if (files.isJson() && (narrate || log == LogFormat.COLUMNS || isLogOnOut())) {
             throw new UsageException("--json cannot be combined with --narrate, or with --log without --out");
         }
+        until = until.or(changed.get()::savedEnd);
         if (live.isAsked() && (!files.hasPage() || until.isPresent())) {
             throw new UsageException(
                     !files.hasPage()
@@ -160,7 +165,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private Changes changes() {
-        return Changes.in(OptionValues.overrides(changed.get().settings(), until));
+        return Changes.in(OptionValues.overrides(changed.get().allSettings(), until));
     }
 
     private boolean isLogOnOut() {
@@ -260,7 +265,7 @@ final class RunCommand implements Callable<Integer> {
     private RunReport report(RunResult result, RunTimeline timeline, List<String> warnings) {
         return new RunReport(result)
                 .warnings(warnings)
-                .overrides(OptionValues.overrides(console, changed.get().settings(), seed.text(), until))
+                .overrides(OptionValues.overrides(console, changed.get().allSettings(), seed.text(), until))
                 .charts(timeline);
     }
 
@@ -298,7 +303,7 @@ final class RunCommand implements Callable<Integer> {
         again.add("run", nameOrFile);
         OptionValues.seed(console, changed.get().settings(), seed.text())
                 .ifPresent(given -> again.add("--seed", given));
-        again.addAll(changed.get().arguments());
+        again.addAll(changed.get().arguments()).addAll(consent.arguments());
         until.ifPresent(given -> again.add("--until", given));
         return again.add(more).build();
     }

@@ -23,6 +23,8 @@ import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
+import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.cli.roster.StudentList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -118,9 +120,12 @@ final class SweepCommand implements Callable<Integer> {
     /** What is left untested at any point of the grid. */
     private Untested untested = Untested.NOTHING;
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     SweepCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() -> options.scenario(console));
+        this.changed = Suppliers.memoize(() -> options.scenario(console, SavedRuns.source(console, consent)));
     }
 
     @Override
@@ -129,6 +134,7 @@ final class SweepCommand implements Callable<Integer> {
             throw new UsageException("--json cannot be combined with --md");
         }
         options.check(console);
+        until = until.or(changed.get()::savedEnd);
         return execute(plan(
                 changed.get().valid(changed.get().overrides(Optional.empty())).orThrow()));
     }
@@ -304,7 +310,7 @@ final class SweepCommand implements Callable<Integer> {
             }
             SweepReport report = new SweepReport(
                     result,
-                    OptionValues.overrides(changed.get().settings(), until),
+                    OptionValues.overrides(changed.get().allSettings(), until),
                     !vary.isEmpty() || changed.get().varies(),
                     this::again);
             Document document = untested.addTo(report.document());
@@ -347,7 +353,7 @@ final class SweepCommand implements Callable<Integer> {
 
     private ImmutableList<String> common(List<String> changes) {
         ImmutableList.Builder<String> common = ImmutableList.builder();
-        common.addAll(changes);
+        common.addAll(changes).addAll(consent.arguments());
         until.ifPresent(given -> common.add("--until", given));
         return common.build();
     }

@@ -44,6 +44,12 @@ public record ParseResult(
                 SetAside.NONE);
     }
 
+    /** This result for a scenario from which further checks were removed before it was read. */
+    public ParseResult withSetAside(SetAside earlier) {
+        return new ParseResult(
+                scenario, problems, warnings, resolved, definition, draft, sources, earlier.and(setAside));
+    }
+
     /** The formatted errors, terminated by a line end; empty if there are none. */
     public String problemReport() {
         return DiagnosticFormatter.of(problems, "problem");

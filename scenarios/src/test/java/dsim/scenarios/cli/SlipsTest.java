@@ -74,7 +74,6 @@ class SlipsTest {
         "replay report.json, dsim list",
         "replay lab.py, dsim new python lab",
         "replay bully-leader-crash, dsim run bully-leader-crash",
-        "run seven, dsim replay seven",
         "run lab, dsim run lab/first.yaml",
         "bully-leader-crash --seed 7, dsim run bully-leader-crash --seed 7",
         "live raft-leader-crash, dsim live run raft-leader-crash",
@@ -91,7 +90,6 @@ class SlipsTest {
         Files.writeString(directory.resolve("report.json"), "{\n  \"title\": \"a run\"\n}\n");
         Files.writeString(directory.resolve("degrees.csv"), "1\n2\n");
         Files.writeString(Files.createDirectory(directory.resolve("lab")).resolve("first.yaml"), SCENARIO);
-        Files.writeString(Files.createDirectory(directory.resolve("seven")).resolve("run.json"), "{}");
 
         Shell.Said said = run(slip);
 

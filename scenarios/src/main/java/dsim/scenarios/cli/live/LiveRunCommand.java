@@ -10,7 +10,8 @@ import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.live.LivePlan;
@@ -19,6 +20,7 @@ import dsim.scenarios.live.UnsupportedFaults;
 import dsim.scenarios.live.WarmUp;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.time.Duration;
@@ -49,7 +51,7 @@ public final class LiveRunCommand implements Callable<Integer> {
     @Mixin
     private ReportOptions files = new ReportOptions();
 
-    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
+    @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
 
     @Mixin
@@ -67,9 +69,13 @@ public final class LiveRunCommand implements Callable<Integer> {
                     "Gives datagrams the scenario's loss, latency and duplicates. A change of the network implies this option, and so do faults of links with --as-planned.")
     private boolean isNetworkAsked;
 
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
     public LiveRunCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() -> changeOptions.of(console, ScenarioSource.live(console), nameOrFile));
+        this.changed = Suppliers.memoize(() ->
+                changeOptions.of(console, SavedRuns.source(console, consent).live(), nameOrFile));
     }
 
     @Override
@@ -80,7 +86,9 @@ public final class LiveRunCommand implements Callable<Integer> {
         options.atMost().ifPresent(changed.get()::warnOfFaultsAfter);
         Scenario scenario = reading.orThrow();
         refuseNetworkOnTcp(scenario);
-        Optional<Duration> atMost = options.atMost().or(() -> scenario.stop().at());
+        Optional<Duration> atMost = options.atMost()
+                .or(() -> changed.get().savedEnd().map(ValueTypes.DURATION::parse))
+                .or(() -> scenario.stop().at());
         LivePlan plan = isAsPlanned ? asPlanned(reading) : plan(reading);
         ImmutableList<String> unchecked = plan.checksOfFaults(scenario);
         if (!unchecked.isEmpty()) {
@@ -93,7 +101,7 @@ public final class LiveRunCommand implements Callable<Integer> {
             session.suggest(console.call().with(argumentsAsPlanned()));
         }
         ScenarioChanges changes = new ScenarioChanges(
-                OptionValues.overrides(console, changed.get().settings(), options.givenSeed(), Optional.empty()),
+                OptionValues.overrides(console, changed.get().allSettings(), options.givenSeed(), Optional.empty()),
                 unchecked,
                 reading.setAside());
         return session.ofUsersScenario(changes).note(ignored(plan, scenario)).run(plan, atMost);

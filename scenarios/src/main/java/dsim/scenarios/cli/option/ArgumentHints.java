@@ -3,7 +3,6 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.yaml.FileBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,9 +63,7 @@ public final class ArgumentHints {
      */
     static UsageException ofDirectory(Console console, String name, Path directory, List<String> scenarios) {
         String sentence = "'" + name + "' is a directory: expected a scenario file";
-        if (Files.exists(directory.resolve(RecordFolder.RUN))) {
-            return refusal(console, sentence + ". This replays the record in it:", "replay", name);
-        } else if (scenarios.isEmpty()) {
+        if (scenarios.isEmpty()) {
             return new UsageException(sentence);
         }
         return new UsageException(

@@ -56,6 +56,24 @@ public final class ChangedScenario {
         return expanded.settings();
     }
 
+    /** The changes that a saved run already had, followed by the {@link #settings}. Reports and records list both. */
+    public ImmutableList<String> allSettings() {
+        return ImmutableList.<String>builder()
+                .addAll(source.saved(nameOrFile).map(SavedScenario::settings).orElse(ImmutableList.of()))
+                .addAll(settings())
+                .build();
+    }
+
+    /** The time at which a saved run was cut, as a value of {@code --until}. */
+    public Optional<String> savedEnd() {
+        return source.savedEnd(nameOrFile, set).map(FaultPlan::text);
+    }
+
+    /** See {@link ScenarioSource#warnOfIgnoredEnd}. */
+    public void warnOfIgnoredEnd() {
+        source.warnOfIgnoredEnd(nameOrFile, set);
+    }
+
     /** The {@link #settings}, together with a seed and the environment. */
     public Overrides overrides(Optional<String> seed) {
         return expanded.overrides(settings(), seed);

@@ -75,9 +75,14 @@ final class ExpandedOptions {
             refuseContradiction(expansion, scenario);
             expansions.add(expansion);
         }
-        if (set.stream().noneMatch(each -> contains("stop", pathOf(each)) && !each.startsWith("stop.max-events"))) {
+        if (!changeTheEnd(set)) {
             laterStop = FaultPlan.laterStop(scenario, faults);
         }
+    }
+
+    static boolean changeTheEnd(List<String> settings) {
+        return settings.stream()
+                .anyMatch(each -> contains("stop", pathOf(each)) && !each.startsWith("stop.max-events"));
     }
 
     Tree.Mapping merged(List<String> settings) {

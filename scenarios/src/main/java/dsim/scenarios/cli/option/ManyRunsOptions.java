@@ -11,7 +11,7 @@ public final class ManyRunsOptions {
     /** The most runs of one command. */
     public static final long RUNS_MAX = 10_000_000;
 
-    @Parameters(paramLabel = "SCENARIO|FILE", description = "The name of a shipped scenario, or a scenario file.")
+    @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
 
     @Mixin
@@ -38,8 +38,8 @@ public final class ManyRunsOptions {
     }
 
     /** The scenario with the changes of the command line. */
-    public ChangedScenario scenario(Console console) {
-        return changeOptions.of(console, new ScenarioSource(console), nameOrFile);
+    public ChangedScenario scenario(Console console, ScenarioSource source) {
+        return changeOptions.of(console, source, nameOrFile);
     }
 
     public ExecutorOptions executor() {

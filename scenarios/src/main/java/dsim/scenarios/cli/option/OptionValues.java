@@ -18,6 +18,9 @@ import java.util.Optional;
 /** Parses values of options in the syntax of scenarios. */
 public final class OptionValues {
 
+    /** What reports and records show for an override without a value. */
+    public static final String REMOVED = "removed";
+
     private OptionValues() {}
 
     /**
@@ -85,7 +88,7 @@ public final class OptionValues {
         for (String each : set) {
             String path = each.substring(0, Math.max(0, each.indexOf('=')));
             String value = each.substring(path.length() + 1);
-            byPath.put(path, Facts.fact(path, value.isEmpty() ? "removed" : value));
+            byPath.put(path, Facts.fact(path, value.isEmpty() ? REMOVED : value));
         }
         seed.ifPresent(given -> byPath.put("seed", given));
         until.ifPresent(given -> byPath.put("stop.at", Facts.fact("stop.at", given)));

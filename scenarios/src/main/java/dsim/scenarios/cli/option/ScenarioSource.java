@@ -7,11 +7,9 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
-import dsim.scenarios.live.Recording;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.stored.FormerScenarios;
-import dsim.scenarios.yaml.FileBytes;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Suggestions;
 import dsim.scenarios.yaml.Tree;
@@ -20,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Finds the scenario that the command line names: a shipped one by its name, any other by its file. */
+/** Finds the scenario that the command line names: a shipped scenario, a file, a pipe, a record or a live recording. */
 public final class ScenarioSource {
 
     /** The name of a scenario that is read from standard input. */
@@ -41,28 +40,56 @@ public final class ScenarioSource {
 
     private final ResourceLoader shipped;
 
+    private final SavedScenario.Finder savedRuns;
     private boolean hasWarned;
 
+    /** A source for names that cannot be saved runs, because dsim has chosen them. */
     public ScenarioSource(Console console) {
-        this(console, false, new HashMap<>(), console.algorithms().scenarios());
+        this(console, name -> Optional.empty());
     }
 
-    private ScenarioSource(Console console, boolean isLive, Map<String, byte[]> piped, ResourceLoader shipped) {
+    public ScenarioSource(Console console, SavedScenario.Finder savedRuns) {
+        this(console, false, new HashMap<>(), console.algorithms().scenarios(), savedRuns);
+    }
+
+    private ScenarioSource(
+            Console console,
+            boolean isLive,
+            Map<String, byte[]> piped,
+            ResourceLoader shipped,
+            SavedScenario.Finder savedRuns) {
         this.console = console;
         this.isLive = isLive;
         this.piped = piped;
         this.shipped = shipped;
+        this.savedRuns = savedRuns;
     }
 
     /** A source of scenarios to be run on real sockets. */
-    public static ScenarioSource live(Console console) {
-        return new ScenarioSource(
-                console, true, new HashMap<>(), console.algorithms().scenarios());
+    public ScenarioSource live() {
+        return new ScenarioSource(console, true, piped, shipped, savedRuns);
     }
 
     /** A source that finds the shipped scenarios as the release of a build had them. */
     public ScenarioSource asOf(Build build) {
-        return new ScenarioSource(console, isLive, piped, new FormerScenarios(build, shipped));
+        return new ScenarioSource(console, isLive, piped, new FormerScenarios(build, shipped), savedRuns);
+    }
+
+    /** The saved run that an argument names. A shipped scenario takes precedence over a directory of the same name. */
+    public Optional<SavedScenario> saved(String nameOrFile) {
+        return console.algorithms().scenarios().has(nameOrFile) ? Optional.empty() : savedRuns.find(nameOrFile);
+    }
+
+    /** The time at which a saved run was cut; empty if it was not cut, or if the settings give it another end. */
+    public Optional<Duration> savedEnd(String nameOrFile, List<String> settings) {
+        return saved(nameOrFile).flatMap(SavedScenario::until).filter(end -> !ExpandedOptions.changeTheEnd(settings));
+    }
+
+    /** Tells the user of a search, which has no {@code --until}, that its runs are longer than the saved run. */
+    public void warnOfIgnoredEnd(String nameOrFile, List<String> settings) {
+        savedEnd(nameOrFile, settings)
+                .ifPresent(end -> console.report("'" + nameOrFile + "' was cut at " + FaultPlan.text(end)
+                        + ", but this command runs its scenario to the end"));
     }
 
     /**
@@ -73,7 +100,11 @@ public final class ScenarioSource {
     public ParseResult read(String nameOrFile, Overrides overrides) {
         ScenarioReader simulated = new ScenarioReader(console.algorithms());
         ScenarioReader reader = isLive ? simulated.live(ImmutableMap.of()) : simulated;
-        return open(nameOrFile, (file, files) -> reader.read(file, files, overrides));
+        ParseResult reading = open(nameOrFile, (file, files) -> reader.read(file, files, overrides));
+        return saved(nameOrFile)
+                .map(SavedScenario::setAside)
+                .map(reading::withSetAside)
+                .orElse(reading);
     }
 
     /**
@@ -132,28 +163,30 @@ public final class ScenarioSource {
         if (console.algorithms().scenarios().has(nameOrFile)) {
             return reader.apply(nameOrFile + ".yaml", name -> shippedOrOwn(name, folder));
         }
+        Optional<SavedScenario> saved = saved(nameOrFile);
+        if (saved.isPresent()) {
+            String name = saved.get().name() + ".yaml";
+            return reader.apply(name, folderWith(name, saved.get().yaml().getBytes(StandardCharsets.UTF_8)));
+        }
         Path file = console.directory().resolve(nameOrFile);
         if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             byte[] bytes = piped.computeIfAbsent(
                     nameOrFile,
                     name -> new InputFile(console, name, ResourceLoader.MOST_BYTES >> 20, "expected a scenario")
                             .bytes());
-            ResourceLoader pipe =
-                    ResourceLoader.folder(console.directory(), ImmutableMap.of(STDIN, bytes), console.inputs()::read);
-            return InputFile.parsed(nameOrFile, () -> reader.apply(STDIN, pipe));
+
+            return InputFile.parsed(nameOrFile, () -> reader.apply(STDIN, folderWith(STDIN, bytes)));
         } else if (Files.isDirectory(file)) {
             throw ArgumentHints.ofDirectory(console, nameOrFile, file, scenariosIn(file));
         } else if (!Files.isRegularFile(file)) {
             throw new UsageException(missing(nameOrFile, file));
-        } else if (isRecording(file)) {
-            throw new UsageException(
-                    "'" + nameOrFile + "' is the recording of a live run, not a scenario. This makes a scenario of it:",
-                    ImmutableList.of(console.call()
-                            .with("export", nameOrFile, "--format", "scenario", "--out", "model.yaml")
-                            .toString()));
         }
         ArgumentHints.refuseOtherKinds(console, nameOrFile, file);
         return InputFile.parsed(nameOrFile, () -> reader.apply(nameOrFile, folder));
+    }
+
+    private ResourceLoader folderWith(String name, byte[] content) {
+        return ResourceLoader.folder(console.directory(), ImmutableMap.of(name, content), console.inputs()::read);
     }
 
     /** With {@code --set}, a shipped scenario can name one of the user's files. */
@@ -201,15 +234,6 @@ public final class ScenarioSource {
                     .collect(ImmutableList.toImmutableList());
         } catch (IOException e) {
             return ImmutableList.of();
-        }
-    }
-
-    private static boolean isRecording(Path file) {
-        try {
-            return new String(FileBytes.upTo(Recording.BEGINNING.length(), file), StandardCharsets.UTF_8)
-                    .equals(Recording.BEGINNING);
-        } catch (IOException e) {
-            return false; // reading the scenario reports it
         }
     }
 }

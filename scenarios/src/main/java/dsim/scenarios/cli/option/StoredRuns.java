@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /** Recognizes records, recordings and journals by the fields with which their formats begin. */
-final class StoredRuns {
+public final class StoredRuns {
 
     private static final int BEGINNING_BYTES = 1 << 10;
 
@@ -19,7 +19,7 @@ final class StoredRuns {
 
     private StoredRuns() {}
 
-    static boolean isStoredRun(Path file) throws IOException {
+    public static boolean isStoredRun(Path file) throws IOException {
         String text = new String(FileBytes.upTo(BEGINNING_BYTES, file), StandardCharsets.ISO_8859_1);
         return RECORD.matcher(text).lookingAt() || text.startsWith(Recording.BEGINNING) || StoredJournal.begins(text);
     }

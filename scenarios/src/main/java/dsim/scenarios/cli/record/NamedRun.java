@@ -45,7 +45,7 @@ public record NamedRun(String name, boolean isLive, Reading<Scenario> definition
      * Finds a run.
      *
      * @param source reads scenarios; the same one for all runs of a command, since a pipe can be read only once
-     * @param overrides the values that override a scenario; not applicable to records
+     * @param overrides the values that override a scenario, or the scenario of a saved run
      * @throws UsageException if the run does not exist or is invalid
      */
     public static NamedRun of(
@@ -55,7 +55,8 @@ public record NamedRun(String name, boolean isLive, Reading<Scenario> definition
         if (!isLive && !name.endsWith(".json") && !(file.endsWith(RecordFolder.RUN) && Files.isRegularFile(file))) {
             return ofScenario(source, name, overrides, consent);
         } else if (!overrides.set().isEmpty() || overrides.seed().isPresent()) {
-            throw new UsageException("'" + name + "' is a record: its seed and values cannot be changed");
+            return ofScenario(
+                    source, console.algorithms().scenarios().has(name) ? "./" + name : name, overrides, consent);
         }
         return new NamedRun(
                 name,
@@ -68,7 +69,9 @@ public record NamedRun(String name, boolean isLive, Reading<Scenario> definition
 
     private static NamedRun ofScenario(
             ScenarioSource source, String name, Overrides overrides, ProgramConsent consent) {
-        Scenario scenario = source.valid(name, overrides).orThrow();
+        Scenario whole = source.valid(name, overrides).orThrow();
+        Scenario scenario =
+                source.savedEnd(name, overrides.set()).map(whole::until).orElse(whole);
         if (scenario.hasPrograms() && !name.matches(".*\\.ya?ml")) {
             consent.require(name); // the user may take it for a record
         }

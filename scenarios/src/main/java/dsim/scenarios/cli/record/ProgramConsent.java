@@ -15,6 +15,18 @@ public final class ProgramConsent {
             description = "Allows dsim to run the programs that a record names. They run with your rights.")
     private boolean isGiven;
 
+    /** For a command that only reads a scenario, and starts no program. */
+    static ProgramConsent needless() {
+        ProgramConsent consent = new ProgramConsent();
+        consent.isGiven = true;
+        return consent;
+    }
+
+    /** The option, if it was given, for a command that repeats this command. */
+    public ImmutableList<String> arguments() {
+        return isGiven ? ImmutableList.of(OPTION) : ImmutableList.of();
+    }
+
     /**
      * Checks that the programs of a file may run.
      *

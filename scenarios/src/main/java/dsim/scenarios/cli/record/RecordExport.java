@@ -83,7 +83,7 @@ final class RecordExport {
         return notes + ResolvedText.compact(scenario);
     }
 
-    private static String seenFrom(Path directory, Path target) {
+    static String seenFrom(Path directory, Path target) {
         String path = directory
                 .toAbsolutePath()
                 .normalize()

@@ -49,7 +49,7 @@ public final class Submissions {
         this.consent = consent;
         this.console = console;
         this.expected = expected;
-        this.source = new ScenarioSource(console);
+        this.source = SavedRuns.source(console, consent);
     }
 
     /**
