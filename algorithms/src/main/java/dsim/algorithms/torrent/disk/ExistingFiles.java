@@ -53,7 +53,10 @@ final class ExistingFiles {
         hashes.delete();
     }
 
-    /** Makes the copies, and cuts the files that are too long. */
+    /**
+     * Makes the copies, cuts the files that are too long, and fills the copied blocks with zeros. So any foreign block that a later run
+     * finds is new or restored, and needs a copy.
+     */
     private void takeOver() throws IOException {
         if (isTakenOver) {
             return;
@@ -70,7 +73,7 @@ final class ExistingFiles {
             }
         }
         for (Block block : foreign) {
-            hashes.put(block.piece, block.begin, joined.readPadded(block.piece, block.begin, block.length));
+            joined.write(block.piece, block.begin, new byte[block.length]);
         }
         isTakenOver = true;
     }

@@ -9,6 +9,8 @@ import dsim.actor.Address;
 import dsim.actor.Storage;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithm.file.CopyingStorage;
+import dsim.algorithm.file.KeptCopy;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
@@ -27,6 +29,7 @@ import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.HostFindings;
 import dsim.scenarios.live.LivePlan;
@@ -73,6 +76,7 @@ final class LiveSession {
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
     private Optional<String> retry = Optional.empty();
+    private Supplier<List<KeptCopy>> copies = List::of;
 
     /**
      * Creates a session.
@@ -126,6 +130,9 @@ final class LiveSession {
     /** Replaces the storage of a node. */
     LiveSession storage(String node, Storage<?> storage) {
         setup = setup.andThen(run -> run.store(node, storage));
+        if (storage instanceof CopyingStorage<?> copying) {
+            copies = copying::copies;
+        }
         return this;
     }
 
@@ -156,8 +163,8 @@ final class LiveSession {
         recorder.ifPresent(file -> file.describe(modeOptions, changes));
         recorder.ifPresent(file -> observerClock.ifPresent(file::follow));
         Optional<LogFile> log = options.logFile(console);
-        try (Interruption interruption = new Interruption(console);
-                Percent progress = new Percent(console, "percent", 100);
+        Interruption interruption = new Interruption(console);
+        try (Percent progress = new Percent(console, "percent", 100);
                 LiveRun run = LiveRun.open(plan, console.algorithms(), recorder, BuildVersion.number())) {
             setup.accept(run);
             run.listener(observer).listener(event -> {
@@ -212,8 +219,11 @@ final class LiveSession {
         } catch (UncheckedIOException e) {
             throw new UsageException("the run has ended: " + IoErrors.of(e));
         } finally {
-            log.ifPresent(LogFile::close);
-            recorder.ifPresent(LiveSession::close);
+            try (interruption) { // after Ctrl-C, closing it ends the process
+                copies.get().forEach(copy -> ResultFile.report(console, copy));
+                log.ifPresent(LogFile::close);
+                recorder.ifPresent(LiveSession::close);
+            }
         }
     }
 
