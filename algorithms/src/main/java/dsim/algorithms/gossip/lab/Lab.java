@@ -73,6 +73,14 @@ public final class Lab {
                         "no-unreported-deaths",
                         "gossip.detection",
                         "gossip.false-deaths")
+                .revision(
+                        7,
+                        "a peer that has restarted can be falsely declared dead",
+                        "no-false-deaths",
+                        "dead-reported",
+                        "no-unreported-deaths",
+                        "gossip.detection",
+                        "gossip.false-deaths")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))

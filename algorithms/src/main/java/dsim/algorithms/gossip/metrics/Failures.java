@@ -37,6 +37,8 @@ final class Failures implements TraceSink {
     private final Set<PeerId> joinedHere = new HashSet<>();
     private final Map<Address, PeerId> unreported = new LinkedHashMap<>();
     private final List<Long> detectionNanos = new ArrayList<>();
+    private final RequestsLostInCrashes lostRequests = new RequestsLostInCrashes();
+    private boolean hasLabPeers;
     private long falseDeaths;
     private Optional<FalseDeath> firstFalseDeath = Optional.empty();
     private long changes;
@@ -46,15 +48,17 @@ final class Failures implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
+        if (hasLabPeers) {
+            lostRequests.on(event);
+        }
         switch (event.kind()) {
             case OBSERVATION -> {
                 if (event.subject() instanceof Registered registered) {
                     onAlive(registered.peer());
                 } else if (event.subject() instanceof Joined joined) {
                     joinedHere.add(joined.self());
-                    alive.put(
-                            joined.self().address(),
-                            joined.self()); // a peer of the lab has the same id after a restart
+                    hasLabPeers |= joined.self().equals(labId(joined.self().address()));
+                    alive.put(joined.self().address(), joined.self());
                 } else if (event.subject() instanceof DeclaredDead taken) {
                     onDetection(event, taken.neighbour());
                 } else if (event.subject() instanceof Removed removed) {
@@ -68,9 +72,21 @@ final class Failures implements TraceSink {
                 }
             }
             case CRASH -> onCrash(event.node(), event.timeNanos());
-            case START -> changes += unreported.remove(event.node()) == null ? 0 : 1;
+            case START -> onStart(event.node());
             default -> {}
         }
+    }
+
+    private void onStart(Address node) {
+        changes += unreported.remove(node) == null ? 0 : 1;
+        if (crashedAtNanos.remove(labId(node)) != null) {
+            alive.put(node, labId(node)); // it answers requests before it has joined again
+        }
+    }
+
+    /** A peer of the lab has no incarnations, so it keeps this id after a restart. */
+    private static PeerId labId(Address node) {
+        return new PeerId(node, 0);
     }
 
     private void onAlive(PeerId peer) {
@@ -92,9 +108,10 @@ final class Failures implements TraceSink {
 
     private void onDetection(TraceEvent event, PeerId peer) {
         detected.add(peer);
-        Long crashed = crashedAtNanos.get(peer);
-        if (crashed != null) {
-            detectionNanos.add(event.timeNanos() - crashed);
+        Optional<Long> earlierCrash = lostRequests.endWait(event.node(), peer.address());
+        Optional<Long> crashed = Optional.ofNullable(crashedAtNanos.get(peer)).or(() -> earlierCrash);
+        if (crashed.isPresent()) {
+            detectionNanos.add(event.timeNanos() - crashed.get());
         } else if (joinedHere.contains(peer)) {
             falseDeaths++;
             firstFalseDeath = firstFalseDeath.or(() -> Optional.of(new FalseDeath(event.node(), peer)));
