@@ -8,11 +8,16 @@ import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Shows how the lab's master has computed one round: the first of the rounds in which the most slaves took part. */
 final class BerkeleyWorking implements TraceSink {
@@ -21,6 +26,13 @@ final class BerkeleyWorking implements TraceSink {
     private final Map<Address, Map<Address, Duration>> reported = new HashMap<>();
 
     private final List<Map.Entry<Address, Duration>> differences = new ArrayList<>();
+
+    /** For each slave of this run, the times of the rounds whose corrections are on their way, oldest first. */
+    private final Map<Address, Deque<Long>> underWay = new HashMap<>();
+
+    /** The corrections that the clocks have made because of the round that is shown. */
+    private final Map<Address, Duration> applied = new HashMap<>();
+
     private final SlaveNames names = new SlaveNames();
     private Duration average = Duration.ZERO;
     private long atNanos;
@@ -34,6 +46,13 @@ final class BerkeleyWorking implements TraceSink {
             reported.computeIfAbsent(event.node(), master -> new HashMap<>()).put(seen.node(), seen.offset());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             reported.remove(event.node());
+        } else if (event.kind() == TraceEvent.Kind.START) {
+            underWay.put(event.node(), new ArrayDeque<>());
+        } else if (round == null && event.subject() instanceof Corrected corrected) {
+            Long roundNanos = roundsTo(event.node()).poll();
+            if (roundNanos != null && roundNanos == atNanos) {
+                applied.put(event.node(), corrected.by());
+            }
         } else if (round != null && event.kind() == TraceEvent.Kind.DISCONNECT) {
             Address peer = event.peer(); // in a live trace, the host of a connection is its whole address
             round.keySet()
@@ -49,9 +68,16 @@ final class BerkeleyWorking implements TraceSink {
                         .forEach(differences::add);
                 average = corrected.by();
                 atNanos = event.timeNanos();
+                applied.clear();
+                applied.put(event.node(), average);
             }
+            round.keySet().forEach(slave -> roundsTo(names.of(slave)).add(event.timeNanos()));
             round.clear();
         }
+    }
+
+    private Deque<Long> roundsTo(Address slave) {
+        return underWay.getOrDefault(slave, new ArrayDeque<>());
     }
 
     boolean hasRound() {
@@ -72,6 +98,26 @@ final class BerkeleyWorking implements TraceSink {
                         "",
                         "correction",
                         row -> ClockText.signed(average.minus(row.getValue()).toNanos()));
+    }
+
+    /**
+     * The {@link #columns}, and how far each clock has really moved. A slave sets its clock to a time that has aged on its way, so it
+     * does not move by the textbook's correction.
+     *
+     * @param fixed the nodes that never change their clocks
+     */
+    Table.Columns<Map.Entry<Address, Duration>> columnsWithMoves(Set<Address> fixed) {
+        Function<Map.Entry<Address, Duration>, Optional<Duration>> move =
+                row -> Optional.ofNullable(applied.get(row.getKey()))
+                        .map(by -> fixed.contains(row.getKey()) ? Duration.ZERO : by);
+        return columns()
+                .numbers("moved", "", row -> move.apply(row).map(LiveClock::seconds))
+                .numbers(
+                        "",
+                        "moved by",
+                        row -> move.apply(row)
+                                .map(by -> ClockText.signed(by.toNanos()))
+                                .orElse("–"));
     }
 
     /** Empty if there was no round. */

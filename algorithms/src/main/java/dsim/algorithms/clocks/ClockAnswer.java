@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Longs;
 import dsim.actor.Address;
+import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Says how far the clocks differ, names the clocks that were never corrected, and shows how the corrections were computed. */
 final class ClockAnswer implements ReportObserver {
@@ -36,6 +38,7 @@ final class ClockAnswer implements ReportObserver {
 
     private final Map<Address, Duration> firstCorrections = new HashMap<>();
     private final ImmutableSet<Address> clients;
+    private final ImmutableSet<Address> fixed;
     private final UncorrectedClocks uncorrected;
     private final CristianWorking estimates = new CristianWorking();
     private final BerkeleyWorking round = new BerkeleyWorking();
@@ -48,6 +51,13 @@ final class ClockAnswer implements ReportObserver {
     /** Observes a run, whose events the clocks receive themselves. */
     ClockAnswer(TrueClocks clocks, SharedAggregates run) {
         this.clocks = clocks;
+        this.fixed = Stream.<Deployment.NodeGroup<?>>concat(
+                        run.groups(CourseMaster.Config.class).stream()
+                                .filter(group -> group.config().adjust() == Adjustment.NONE),
+                        run.groups(CourseSlave.Config.class).stream()
+                                .filter(group -> group.config().adjust() == Adjustment.NONE))
+                .flatMap(group -> group.nodes().stream())
+                .collect(ImmutableSet.toImmutableSet());
         this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
                 .anyMatch(group -> group.config().waitsForConnection());
         this.clients = nodes(run, List.of(CristianClient.Config.class));
@@ -90,9 +100,7 @@ final class ClockAnswer implements ReportObserver {
             return ImmutableList.of();
         }
         Table errors = table();
-        Table working = round.hasRound()
-                ? withErrors(round.columns(), "error at the end")
-                : withErrors(estimates.columns(), "final error");
+        Table working = round.hasRound() ? withErrors(round.columnsWithMoves(fixed)) : withErrors(estimates.columns());
         Answer answer = Answer.of(
                 uncorrected.inWords().map(clause -> clause + ".").orElse(""),
                 round.averageInWords(),
@@ -130,14 +138,16 @@ final class ClockAnswer implements ReportObserver {
                         table.rows().subList(0, CLOCKS_MAX));
     }
 
-    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working, String heading) {
+    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
         if (!isTrueTimeKnown()) {
             return working.build();
         }
         Map<String, String> errors = new HashMap<>();
         last.forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
         return working.numbers(
-                        "", heading, row -> errors.getOrDefault(row.getKey().host(), "–"))
+                        "",
+                        "final error",
+                        row -> errors.getOrDefault(row.getKey().host(), "–"))
                 .build();
     }
 
