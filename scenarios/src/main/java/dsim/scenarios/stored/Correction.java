@@ -81,6 +81,11 @@ public record Correction(String owner, Revision revision) {
             "messages of programs that follow a lost segment count as dropped",
             ImmutableSet.of("messages.dropped", "messages.in-flight", "dropped.by-reason"));
 
+    private static final Revision HALF_IDENTITIES = new Revision(
+            25,
+            "beside dsim's members, a program may name a leader by one number of its identity",
+            ImmutableSet.of("leader-agreed", "election.agreement"));
+
     /** The revisions of the hosts and of the metrics and checks of every run, numbered from 2. */
     private static final ImmutableList<Revision> OF_DSIM = ImmutableList.of(
             new Revision(
@@ -126,7 +131,8 @@ public record Correction(String owner, Revision revision) {
             new Revision(
                     24,
                     "a run that reaches the limit of events leaves its final checks untested",
-                    ImmutableSet.of(ScenarioRun.WITHIN_LIMITS)));
+                    ImmutableSet.of(ScenarioRun.WITHIN_LIMITS)),
+            HALF_IDENTITIES);
 
     /** The current revision numbers of everything that a scenario runs, by owner. */
     public static ImmutableMap<String, Integer> revisions(Scenario scenario) {
@@ -150,6 +156,8 @@ public record Correction(String owner, Revision revision) {
                 .filter(each -> !each.revision.equals(MOVED_DEADLINES) || movesDeadlines(scenario))
                 .filter(each -> !each.revision.equals(AMBIGUOUS_LEADER) || scenario.hasPrograms())
                 .filter(each -> !each.revision.equals(NUMBERED_LEADERS) || scenario.hasPrograms())
+                .filter(each -> !each.revision.equals(HALF_IDENTITIES)
+                        || (scenario.hasPrograms() && !actorStreams(scenario).isEmpty()))
                 .filter(each -> !each.revision.equals(OWN_CODECS) || encodes(scenario, actorStreams(scenario)))
                 .filter(each -> !each.revision.equals(PAUSED_TIMEOUTS) || mayPauseConnections(scenario))
                 .filter(each -> !each.revision.equals(FAULTS_OF_ANSWERS) || mayAimAtAnswers(scenario))

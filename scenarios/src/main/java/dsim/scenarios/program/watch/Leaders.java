@@ -3,11 +3,13 @@ package dsim.scenarios.program.watch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.ProcessId;
 import dsim.check.Property;
 import dsim.check.RoleTracker;
 import dsim.node.Behaviour;
@@ -35,6 +37,9 @@ final class Leaders implements RoleTracker {
 
     /** An identity is still known when its node is down. */
     private final Map<Address, String> ids = new LinkedHashMap<>();
+
+    /** The identities that dsim's own members use, by each of their two numbers. A program may print only one of the numbers. */
+    private final SetMultimap<String, String> pairsByNumber = LinkedHashMultimap.create();
 
     /** The leader of each node that is up and takes part. */
     private final Map<Address, String> accepted = new LinkedHashMap<>();
@@ -226,15 +231,23 @@ final class Leaders implements RoleTracker {
         } else if (observation instanceof ElectionObservation.Withdrew) {
             accepted.remove(node);
         } else if (observation instanceof ElectionObservation.Joined joined) {
-            ids.put(node, joined.self().toString());
+            ids.put(node, notePair(joined.self()));
             accepted.put(node, WatchRule.NONE);
         } else if (observation instanceof ElectionObservation.BecameLeader) {
             accepted.put(node, WatchRule.SELF);
         } else if (observation instanceof ElectionObservation.AcceptedLeader follows) {
-            accepted.put(node, follows.leader().toString());
+            accepted.put(node, notePair(follows.leader()));
         } else if (observation instanceof ElectionObservation) {
             accepted.put(node, WatchRule.NONE);
         }
+    }
+
+    private String notePair(ProcessId id) {
+        if (id.suId() != 0) {
+            pairsByNumber.put(Long.toString(id.days()), id.toString());
+            pairsByNumber.put(Long.toString(id.suId()), id.toString());
+        }
+        return id.toString();
     }
 
     private void accept(Address node, String leader) {
@@ -262,7 +275,18 @@ final class Leaders implements RoleTracker {
     private boolean names(String id, Address node) {
         return id.equals(ids.get(node))
                 || id.equals(Identities.normalized(node.host()))
-                || (nodesByAddress.containsEntry(id, node.host()) && !ids.containsValue(id));
+                || ((nodesByAddress.containsEntry(id, node.host()) || isOtherFormOfId(id, node))
+                        && !ids.containsValue(id));
+    }
+
+    /** Whether an id, such as {@code 1000001} for {@code 300/1000001} or the reverse, fits this node and no other. */
+    private boolean isOtherFormOfId(String id, Address node) {
+        return !pairsByNumber.isEmpty()
+                && Maps.filterValues(
+                                ids,
+                                own -> pairsByNumber.containsEntry(id, own) || pairsByNumber.containsEntry(own, id))
+                        .keySet()
+                        .equals(ImmutableSet.of(node));
     }
 
     @Override
