@@ -12,11 +12,11 @@ import weakref
 from _io import FileIO
 from builtins import open as real_open
 from collections.abc import Callable, Iterator
-from os import chdir, listdir, stat
+from os import access, chdir, listdir, stat
 from os import open as real_os_open
 from typing import Any
 
-from . import disk, endpoints, originals, pipes, reports, syncs, terminal, timestamps
+from . import channel, disk, endpoints, originals, pipes, reports, scheduler, syncs, terminal, timestamps
 from .patching import after_import, extend, replace
 
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
@@ -30,6 +30,16 @@ _RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 
 _open_files: list[weakref.ref[Any]] = []
 
+_noted: dict[tuple[str, ...], object] = {}
+"""The time of the step in which each note was last sent."""
+
+
+def _note(command: str, *paths: str) -> None:
+    """Lets dsim find the files that nodes try to share. No other node runs during a step, so one note is enough."""
+    if _noted.get((command, paths[0])) != scheduler.step_time:
+        _noted[command, paths[0]] = scheduler.step_time
+        channel.note(command, *map(channel.encode, paths))
+
 
 def to_write(path: str, kind: str = "ENTRY") -> str:
     """The real path for an operation that changes an entry of the node's disk."""
@@ -42,6 +52,7 @@ def to_write(path: str, kind: str = "ENTRY") -> str:
     originals.follow_copies()
     if real:
         timestamps.before_change(real)
+        _note("changes-file", disk.absolute(path), real)
     return real
 
 
@@ -70,7 +81,16 @@ def _on_disk(function: Callable[..., Any], translate: Callable[[str], str], *nam
     return call
 
 
+def _to_examine(path: str) -> str:
+    """The real path for asking about a file. A program may wait for a file that another node creates."""
+    real = disk.to_read(path)
+    if not access(real, os.F_OK):
+        _note("seeks-file", disk.absolute(path))
+    return real
+
+
 def report_input(path: str) -> None:
+    _note("seeks-file", disk.absolute(path))
     if disk.is_original(path) and not disk.is_device(path):
         reports.input_file(disk.absolute(path))
 
@@ -270,7 +290,7 @@ def install() -> None:
         "getcwdb": lambda: os.fsencode(disk.cwd),
         "sync": lambda: None,
         "readlink": _readlink,
-        **dict.fromkeys(("stat", "lstat", "fstat"), _on_disk(_stat, disk.to_read, "path")),
+        **dict.fromkeys(("stat", "lstat", "fstat"), _on_disk(_stat, _to_examine, "path")),
         "listxattr": lambda *_args, **_options: [],
     }
     for names, translate, parameters in (

@@ -5,6 +5,8 @@ import dsim.node.Channel;
 import dsim.node.Edition;
 import dsim.node.Reports;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +14,17 @@ import org.jspecify.annotations.Nullable;
  * One use of a path by the program. The hooks that follow its translation, in the same system call, look at the latest one.
  *
  * @param given the path as the program has written it
+ * @param absolute the path without links to the node's disk
  * @param name the path for reports
  * @param isOwn whether the file is the node's, and not the user's
  */
-record Access(String given, String name, Path real, boolean isOwn, boolean isChange) {
+record Access(String given, Path absolute, String name, Path real, boolean isOwn, boolean isChange) {
 
     /** The folder of records. Programs must not see it, because it appears between a run and its replay. */
     private static final String RECORDS = "dsim-runs";
+
+    /** The notes of this step. No other node runs during a step, so a note need not be repeated. */
+    private static final Set<String> NOTED = new HashSet<>();
 
     private static @Nullable Access latest;
 
@@ -38,10 +44,26 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
         Access access = Disk.apply(disk -> {
             Path absolute = disk.absolute(given);
             Path real = isChange ? disk.toWrite(absolute) : disk.toRead(absolute);
-            return new Access(given, disk.nameOf(given, absolute), real, disk.isOwn(real), isChange);
+            if (isChange) {
+                note("changes-file", absolute, real);
+            } else if (!real.toFile().exists()) {
+                note("seeks-file", absolute, real);
+            }
+            return new Access(given, absolute, disk.nameOf(given, absolute), real, disk.isOwn(real), isChange);
         });
         latest = access;
         return access.real.toString();
+    }
+
+    /** Lets dsim find the files that nodes try to share. */
+    private static void note(String command, Path absolute, Path real) {
+        if (NOTED.add(command + absolute)) {
+            Channel.sendAhead(command, Channel.encode(absolute.toString()), Channel.encode(real.toString()));
+        }
+    }
+
+    static void onEndOfStep() {
+        NOTED.clear();
     }
 
     /** The real path for opening the file to read it. */
@@ -51,6 +73,7 @@ record Access(String given, String name, Path real, boolean isOwn, boolean isCha
 
     /** Reports that the program has opened the file to read it. */
     void onRead() {
+        note("seeks-file", absolute, real);
         String path = real.toString();
         if (path.equals("/dev/random") || path.equals("/dev/urandom")) {
             if (!isOpenedByJdk()) {

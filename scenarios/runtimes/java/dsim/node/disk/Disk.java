@@ -283,8 +283,9 @@ public final class Disk {
         CHANGED.add(real);
     }
 
-    /** Gives the node's time to all files that have changed. */
+    /** Ends a step, and gives the node's time to all files that have changed. */
     public static void settle() {
+        Access.onEndOfStep();
         if (!CHANGED.isEmpty()) {
             apply(Disk::stampChanged);
         }
