@@ -9,7 +9,7 @@ import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
-import dsim.algorithms.election.UnnoticedCrash;
+import dsim.algorithms.election.StuckElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.Contender;
@@ -70,20 +70,21 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                         Config.class,
                         BullyMessage.class,
                         group -> BullyElection.factory(
-                                Electorate.of(group.config().options().order(), group), group.config()))
+                                Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election: the highest live node leads (Garcia-Molina 1982)")
                 .tolerates((config, nodes) -> ElectionDescription.tolerance(
-                        config.probeEvery().isPresent(), config.options().electOnStart()))
+                        config.probeEvery().isPresent(), config.options().elects(/* isLate= */ true)))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("the network is not partitioned: each side elects a leader")
                 .assumes(
                         "without probes, announcements arrive in the order in which they were made: a node follows the last one")
                 .revision(2, "a node that starts late is not the initial leader")
+                .revision(3, "nodes that start less than a second apart are not late")
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
-                .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
+                .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED)
                         .withAnswerTimeout(BullyElection.Timer.ANSWER_TIMEOUT))

@@ -122,7 +122,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
             } else {
                 elect();
             }
-        } else if (config.options().electOnStart()) {
+        } else if (config.options().elects(!isFirstLife || electorate.startsLate(self))) {
             elect();
         }
     }

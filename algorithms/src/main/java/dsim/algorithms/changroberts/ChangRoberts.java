@@ -23,6 +23,7 @@ import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.Contender;
 import dsim.algorithms.election.study.MeasuredElection;
 import java.time.Duration;
+import java.util.Optional;
 
 /** {@code run: chang-roberts}. */
 @AlgorithmProvider.Names("chang-roberts")
@@ -32,7 +33,20 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
             @Param(value = "leader that nodes assume at start", byDefault = "none")
             InitialLeader initialLeader,
 
-            ElectionOptions options) {}
+            ElectionOptions options,
+
+            @Param(value = "this algorithm has no probes", hidden = true)
+            Optional<Probes> probeEvery) {
+
+        /** Lets this algorithm run a scenario that turns off the probes of Bully and of the ring. */
+        public enum Probes {
+            NEVER
+        }
+
+        public Config(InitialLeader initialLeader, ElectionOptions options) {
+            this(initialLeader, options, Optional.empty());
+        }
+    }
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
@@ -41,11 +55,12 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                         Config.class,
                         ChangRobertsMessage.class,
                         group -> ChangRobertsElection.factory(
-                                Electorate.of(group.config().options().order(), group), group.config()))
+                                Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election on a fault-free ring: only the highest id gets round (Chang, Roberts 1979)")
                 .tolerates((config, nodes) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK))
                 .assumes("no message is lost and no node crashes")
                 .revision(2, "a node that starts late is not the initial leader")
+                .revision(3, "nodes that start less than a second apart are not late")
                 .with(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))

@@ -10,7 +10,7 @@ import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
-import dsim.algorithms.election.UnnoticedCrash;
+import dsim.algorithms.election.StuckElection;
 import dsim.algorithms.election.study.ClosedForms;
 import dsim.algorithms.election.study.Comparison;
 import dsim.algorithms.election.study.Contender;
@@ -58,20 +58,21 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                         Config.class,
                         RingMessage.class,
                         group -> RingElection.factory(
-                                Electorate.of(group.config().options().order(), group), group.config()))
+                                Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election: one lap collects the live nodes, a second announces the highest (textbooks)")
                 .tolerates((config, nodes) -> ElectionDescription.tolerance(
-                        config.probeEvery().isPresent(), config.options().electOnStart()))
+                        config.probeEvery().isPresent(), config.options().elects(/* isLate= */ true)))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("without probes, no live node is skipped: a skipped leader goes on leading")
                 .assumes("the network is not partitioned: each side elects a leader")
                 .revision(2, "a lap that has missed the return of a higher node starts a new election")
                 .revision(3, "a node that starts late is not the initial leader")
+                .revision(4, "nodes that start less than a second apart are not late")
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
-                .report("unnoticed-crash", run -> new UnnoticedCrash(run, Config::probeEvery))
+                .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(RingTheory::of)
                 .appearances(ElectionAppearances::onRing)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))

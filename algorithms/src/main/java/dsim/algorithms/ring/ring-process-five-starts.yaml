@@ -16,10 +16,10 @@ nodes:
   p:
     run: ring
     count: 8
-    params: {initial-leader: none, elect-on-start: false}
+    params: {initial-leader: none, elect-on-start: false, elect-if-late: true, probe-every: never}
 
 workload:
-  - {at: 1s, do: elect, node: p5, else: p1}
+  - {at: 1s, do: elect, node: p5, else: {running: p}}
 
 expect:
   - {always: at-most-one-leader}

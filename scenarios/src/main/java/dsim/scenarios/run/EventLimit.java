@@ -35,7 +35,11 @@ public final class EventLimit {
                 new Judged(stop.maxEvents(), "event"),
                 limit.at().toNanos(),
                 String.valueOf(limit.getMessage()));
-        return new Abort(verdict.advising("To raise this limit, add --set " + raised(stop)), Optional.empty());
+        String advice = (stop.at().isEmpty()
+                        ? "Nodes with regular timers never become quiescent, so they need --set stop.at=TIME. "
+                        : "")
+                + "To raise this limit, add --set " + raised(stop);
+        return new Abort(verdict.advising(advice), Optional.empty());
     }
 
     static boolean isReportedBy(Verdict verdict) {

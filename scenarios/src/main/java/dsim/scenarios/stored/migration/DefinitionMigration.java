@@ -36,6 +36,10 @@ public final class DefinitionMigration {
             new EarlierBehaviour("chord", 6, "recover: false"),
             new EarlierBehaviour("cristian", 5, "connect-first: false"));
 
+    /** The revision of each election in which any difference between the starts made a node late. Before it, no node was late. */
+    private static final ImmutableMap<String, Integer> LATE_AT_ONCE =
+            ImmutableMap.of("bully", 2, "chang-roberts", 2, "ring", 3);
+
     private DefinitionMigration() {}
 
     /** The definition that means now what the stored one meant in its format. */
@@ -58,6 +62,15 @@ public final class DefinitionMigration {
         for (EarlierBehaviour earlier : EARLIER_BEHAVIOURS) {
             if (revisions.getOrDefault(earlier.algorithm, 0) < earlier.revision) {
                 definition = withParameter(definition, earlier.algorithm, earlier.parameter);
+            }
+        }
+        for (Map.Entry<String, Integer> election : LATE_AT_ONCE.entrySet()) {
+            int revision = revisions.getOrDefault(election.getKey(), 0);
+            if (revision <= election.getValue()) {
+                definition = withParameter(
+                        definition,
+                        election.getKey(),
+                        "late-after: " + (revision == election.getValue() ? "1ns" : "never"));
             }
         }
         return definition;

@@ -15,22 +15,25 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Explains a run in which the leader crashes and no election follows, because the nodes do not probe their leader. */
-public final class UnnoticedCrash implements ReportObserver {
+/** Says who waits for what if nodes without probes end a run in disagreement. */
+public final class StuckElection implements ReportObserver {
 
     private final boolean hasProbes;
+    private final Leadership leadership = new Leadership();
+    private boolean hasElection;
     private final Set<Address> running = new LinkedHashSet<>();
     private Optional<Address> leader = Optional.empty();
     private OptionalLong crashedAtNanos = OptionalLong.empty();
 
     /** Observes nodes whose configuration has the parameter {@code probe-every}. */
-    public <C> UnnoticedCrash(Deployment<C> run, Function<C, Optional<Duration>> probeEvery) {
+    public <C> StuckElection(Deployment<C> run, Function<C, Optional<Duration>> probeEvery) {
         this.hasProbes = run.groups().stream()
                 .anyMatch(group -> probeEvery.apply(group.config()).isPresent());
     }
 
     @Override
     public void on(TraceEvent event) {
+        leadership.on(event);
         if (event.kind() == TraceEvent.Kind.CRASH) {
             running.remove(event.node());
             if (leader.equals(Optional.of(event.node()))) {
@@ -42,6 +45,7 @@ public final class UnnoticedCrash implements ReportObserver {
             leader = Optional.of(event.node());
             crashedAtNanos = OptionalLong.empty();
         } else if (event.subject() instanceof ElectionObservation.ElectionStarted) {
+            hasElection = true;
             crashedAtNanos = OptionalLong.empty();
         }
     }
@@ -53,15 +57,49 @@ public final class UnnoticedCrash implements ReportObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        if (hasProbes || crashedAtNanos.isEmpty() || running.isEmpty()) {
+        if (hasProbes || running.isEmpty()) {
             return ImmutableList.of();
         }
+        return crashedAtNanos.isPresent()
+                ? ImmutableList.of(unnoticedCrash())
+                : leadership.statuses().stream()
+                        .filter(MemberStatus::isLive)
+                        .flatMap(member -> waitOf(member).stream())
+                        .limit(1)
+                        .map(wait -> Answer.of(wait))
+                        .collect(ImmutableList.toImmutableList());
+    }
+
+    private Optional<String> waitOf(MemberStatus member) {
+        String name = member.node().host();
+        Optional<String> newest =
+                leadership.holders().reverse().stream().findFirst().map(Address::host);
+        if (member.leader().isEmpty()) {
+            return Optional.of(name + " waits for an announcement, but "
+                    + newest.map(winner -> winner + "'s has not reached it.")
+                            .orElse(
+                                    hasElection
+                                            ? "no running node has won an election."
+                                            : "no node has started an election."));
+        } else if (member.leads()) {
+            return newest.filter(winner -> !winner.equals(name))
+                    .map(winner -> name + " still leads, because " + winner + "'s announcement has not reached it.");
+        }
+        return leadership.statuses().stream()
+                .filter(followed -> member.leader().get().equals(followed.self()) && !followed.leads())
+                .findFirst()
+                .map(followed ->
+                        name + " relies on " + followed.node().host() + (followed.up() ? "" : ", which is down")
+                                + ", and without 'probe-every' it never checks its leader.");
+    }
+
+    private Answer unnoticedCrash() {
         long later = crashedAtNanos.getAsLong() / Duration.ofSeconds(1).toNanos() + 1;
-        return ImmutableList.of(Answer.of(
+        return Answer.of(
                 "No node notices that " + leader.orElseThrow().host()
                         + " has crashed, because no node probes the leader.",
                 "To let the nodes notice it, give their group 'params: {probe-every: 1s}', and set 'stop.at'.",
                 "Or start an election with 'workload: [{at: " + later + "s, do: elect, node: "
-                        + running.iterator().next().host() + "}]'."));
+                        + running.iterator().next().host() + "}]'.");
     }
 }
