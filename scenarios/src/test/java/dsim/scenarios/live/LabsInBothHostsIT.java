@@ -17,7 +17,6 @@ import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -169,7 +169,7 @@ class LabsInBothHostsIT {
 
     @ParameterizedTest
     @MethodSource("labs")
-    void reachTheirGoalsWithTheSameMessages(Lab lab) throws EndpointException {
+    void reachTheirGoalsWithTheSameMessages(Lab lab, TestReporter reporter) throws EndpointException {
         List<String> differences = new ArrayList<>();
         for (int millis : PACES) {
             Optional<String> difference = difference(lab, millis);
@@ -177,6 +177,9 @@ class LabsInBothHostsIT {
                 break;
             }
             differences.add(difference.get());
+            String retry = "The lab '" + lab + "' has failed at a pace of " + millis + " ms: " + difference.get();
+            reporter.publishEntry("retry", retry);
+            System.getLogger(LabsInBothHostsIT.class.getName()).log(System.Logger.Level.WARNING, retry);
         }
         assertTrue(differences.size() < PACES.size(), differences.toString());
     }
@@ -207,7 +210,7 @@ class LabsInBothHostsIT {
     }
 
     private static Optional<String> difference(Lab lab, int millis) throws EndpointException {
-        String yaml = "stop: {at: " + 3 * millis + "ms}\nnetwork: {latency: 1ms}\n"
+        String yaml = "stop: {at: " + 4 * millis + "ms}\nnetwork: {latency: 1ms}\n"
                 + lab.yaml.replace("SOON", millis + "ms").replace("LATER", 2 * millis + "ms");
         ParseResult reading = new ScenarioReader(REGISTRY)
                 .read("lab.yaml", name -> yaml.getBytes(StandardCharsets.UTF_8), Overrides.none());
@@ -218,13 +221,8 @@ class LabsInBothHostsIT {
         assertTrue(simulated.results > 0);
 
         try (LiveRun run = LiveRun.open(LivePlan.of(reading).asPlanned(), REGISTRY, Optional.empty(), "test")) {
-            run.listener(live).listener(event -> {
-                if (live.includes(simulated)) {
-                    run.stop();
-                }
-            });
-            RunResult result =
-                    run.carryOut(Optional.of(Duration.ofMillis(6L * millis))).run();
+            run.listener(live);
+            RunResult result = run.carryOut(reading.orThrow().stop().at()).run();
             // A busy machine explains neither of these faults, so they get no second try.
             assertEquals(Optional.empty(), result.thrown());
             assertEquals(List.of(), live.unread);
