@@ -6,7 +6,7 @@ expected: >
   neighbours of the crashed peer miss three replies, and report it to their seeds.
 
 seed: 7
-stop: {done-between: 150s..30min}
+stop: {done-between: 150s..30min, starts-by: 28s}   # with more peers, the end waits for their messages
 network: {latency: 5ms..50ms}
 
 nodes:

@@ -53,7 +53,7 @@ final class StopFormat {
             "stop",
             RecordType.checked(
                     "a mapping such as {at: 30s}",
-                    Parameters.of(AT, WHEN, DONE_BETWEEN, AT_LEAST, MAX_EVENTS),
+                    Parameters.of(AT, WHEN, DONE_BETWEEN, AT_LEAST, StartsBy.KEY, MAX_EVENTS),
                     StopFormat::read),
             "when a run ends, such as {at: 30s} or {when: quiescent}");
 
@@ -62,10 +62,19 @@ final class StopFormat {
             ImmutableList.of(AT.name(), WHEN.name(), DONE_BETWEEN.name(), AT_LEAST.name());
 
     /** The section as it is written. Its end may still depend on the nodes. */
-    record Written(Stop stop, boolean awaitsScripts) {
+    record Written(Stop stop, boolean awaitsScripts, Optional<Duration> startsBy) {
+
+        Written(Stop stop, boolean awaitsScripts) {
+            this(stop, awaitsScripts, Optional.empty());
+        }
 
         /** The end of a run with these nodes. A script that would be cut off lengthens the run by its own length. */
         Stop with(List<Group> groups, Optional<NetworkPlan> network) {
+            if (stop.latest().isPresent()) {
+                Duration earliest = stop.at().orElseThrow().plus(StartsBy.delay(startsBy, groups));
+                return new Stop(
+                        Optional.of(Comparators.min(earliest, stop.latest().get())), stop.maxEvents(), stop.latest());
+            }
             Duration script = groups.stream()
                     .map(group ->
                             group.program().config() instanceof Scripted config ? config.scriptLength() : Duration.ZERO)
@@ -111,8 +120,10 @@ final class StopFormat {
         }
         Optional<Range<Duration>> between = values.get(DONE_BETWEEN);
         if (at.isEmpty() && between.isPresent()) {
-            return Optional.of(
-                    new Written(new Stop(between.map(Range::low), maxEvents, between.map(Range::high)), false));
+            return Optional.of(new Written(
+                    new Stop(between.map(Range::low), maxEvents, between.map(Range::high)),
+                    false,
+                    values.get(StartsBy.KEY)));
         }
         return at.isEmpty() && values.get(AT_LEAST).isPresent()
                 ? Optional.of(new Written(new Stop(values.get(AT_LEAST), maxEvents), true))

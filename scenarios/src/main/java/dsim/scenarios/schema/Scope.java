@@ -45,6 +45,7 @@ public final class Scope {
     private boolean hasTrigger;
     private Optional<ImmutableList<Address>> all = Optional.empty();
     private Optional<Duration> end = Optional.empty();
+    private boolean mayGoOn;
 
     /**
      * A group, which may be partly invalid.
@@ -145,6 +146,15 @@ public final class Scope {
     /** Declares when the run stops. */
     public void endAt(Duration time) {
         end = Optional.of(time);
+    }
+
+    /** Whether the run goes on after its {@link #end} if its task is not done. */
+    public boolean mayGoOn() {
+        return mayGoOn;
+    }
+
+    public void setMayGoOn() {
+        mayGoOn = true;
     }
 
     /** Whether the run stops before a time. */

@@ -85,8 +85,8 @@ class ShortOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    --partition p1,p2@30s+5s --crash p3@30s | --set faults[2]={at: 30s, for: 5s, partition: [[p1, p2], all]} --set faults[3]={at: 30s, crash: p3}
-                    --crash p1@2s --set faults=[] --crash p2@3s | --set faults=[{at: 2s, crash: p1}, {at: 3s, crash: p2}]
+                    --partition p1,p2@30s+5s --crash p3@30s | --set faults[2]={at: 30s, for: 5s, partition: [[p1, p2], all]} --set faults[3]={at: 30s, crash: p3} --set stop.at=80s
+                    --crash p1@2s --set faults=[] --crash p2@3s | --set faults=[{at: 2s, crash: p1}, {at: 3s, crash: p2}] --set stop.at=48s
                     --crash p1@50s+5s | --set faults[2]={at: 50s, for: 5s, crash: p1} --set stop.at=100s
                     --nodes 2 --set nodes.p.identity=[7, 3] | --set nodes.p.count=2 --set nodes.p.identity=[7, 3]
                     --loss 5% --set network.loss=5% | --set network.loss=5%

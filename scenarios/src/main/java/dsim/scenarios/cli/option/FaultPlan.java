@@ -8,6 +8,7 @@ import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.scenarios.compile.ShortFault;
+import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 final class FaultPlan {
 
     private static final int QUOTED_MAX = 3;
+
+    /** A partition shows only when a message meets it, and an idle client may be silent for a minute. */
+    private static final Duration LASTING_PARTITION_MIN = Duration.ofSeconds(90);
 
     private FaultPlan() {}
 
@@ -65,9 +69,10 @@ final class FaultPlan {
         return Optional.empty();
     }
 
-    /** The override that lets a run go on if it would end before one of these faults. After the faults, the run gets its usual length. */
+    /** The override that gives a run its usual length after these faults, so that the nodes can notice them and recover. */
     static Optional<String> laterStop(Tree.Mapping scenario, List<ShortFault> faults) {
-        if (!(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)
+        if (faults.isEmpty()
+                || !(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)
                 || stop.value("when").isPresent()) {
             return Optional.empty();
         }
@@ -82,11 +87,14 @@ final class FaultPlan {
                     .splitToStream(stop.text(key).orElse(""))
                     .map(ValueTypes.DURATION::parse)
                     .toList();
-            return faults.stream().anyMatch(fault -> begin(fault).compareTo(ends.get(0)) >= 0)
-                    ? Optional.of(ends.stream()
-                            .map(end -> text(end.plus(over)))
-                            .collect(Collectors.joining("..", "stop." + key + "=", "")))
-                    : Optional.empty();
+            boolean awaitsMessage = !key.equals("at")
+                    && faults.stream()
+                            .anyMatch(fault -> fault.option() == ShortOption.PARTITION
+                                    && fault.lasting().isEmpty());
+            Duration least = awaitsMessage ? LASTING_PARTITION_MIN : Duration.ZERO;
+            return Optional.of(ends.stream()
+                    .map(end -> text(over.plus(Comparators.max(end, least))))
+                    .collect(Collectors.joining("..", "stop." + key + "=", "")));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
         }

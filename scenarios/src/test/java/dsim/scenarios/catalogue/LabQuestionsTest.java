@@ -1,0 +1,154 @@
+package dsim.scenarios.catalogue;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.testkit.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** A lab's verdict answers the question on the command line. The questions are generated; {@code -Dquestions=50} asks more. */
+class LabQuestionsTest {
+
+    private static final int QUESTIONS = Integer.getInteger("questions", 6);
+
+    /**
+     * A lab, with its times in milliseconds.
+     *
+     * @param started a time at which the victims have started
+     * @param length how long the unchanged lab runs
+     * @param victims the nodes that faults hit. The first victim can restart at {@code started} without harm
+     */
+    private record Lab(String command, int started, int length, List<String> victims) {
+
+        @Override
+        public String toString() {
+            return command;
+        }
+    }
+
+    private record Question(String option, String node, int at, int lasting) {
+
+        /** Every second fault begins shortly before the lab's usual end. A third of the faults never end. */
+        static Question draw(Lab lab, int number, int earliest) {
+            Random random = new Random(31L * lab.command.hashCode() + 1_000_003L * number);
+            int span = lab.length - earliest;
+            return new Question(
+                    number % 4 >= 2 ? "--crash" : "--partition",
+                    lab.victims.get(random.nextInt(lab.victims.size())),
+                    lab.length - 1 - random.nextInt(number % 2 == 0 ? span / 15 : span),
+                    number % 3 == 0 ? 0 : 1 + random.nextInt(lab.length));
+        }
+
+        Question about(String other) {
+            return new Question(option, other, at, lasting);
+        }
+
+        @Override
+        public String toString() {
+            return " " + option + " " + node + "@" + at + "ms" + (lasting == 0 ? "" : "+" + lasting + "ms");
+        }
+    }
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Lab> labs() {
+        return Stream.of(
+                new Lab("uppercase-datagram-lost", 2_100, 10_000, List.of("server", "lucky", "unlucky")),
+                new Lab("gcd-greetings", 1_001, 10_000, List.of("m1", "client", "g", "late")),
+                new Lab("gcd-birthday-election", 2_000, 30_000, List.of("student5", "student2", "gcd")),
+                new Lab("arbitrage-bellman-ford", 100, 10_000, List.of("detector", "feed")),
+                new Lab("chord-lab --nodes 6", 16_000, 120_000, List.of("n3", "n1", "n6")),
+                new Lab("bitcoin-lab --set nodes.client.params.height=5", 1, 2_000, List.of("client", "peer")),
+                new Lab(
+                        "gossip-lab --nodes 6 --set nodes.peer.params.messages=3",
+                        14_000,
+                        150_000,
+                        List.of("peer5", "peer1", "seed2")),
+                new Lab("cristian-lab", 1, 10_000, List.of("phone", "server")),
+                new Lab("berkeley-lab", 100, 20_000, List.of("kmc", "master")),
+                new Lab("ring-process-five-starts", 1_300, 6_000, List.of("p8", "p5", "p3")),
+                new Lab(
+                        "torrent-server-against-peers --nodes client=2 --nodes peer=2",
+                        100,
+                        300_000,
+                        List.of("peer1", "client1", "seed", "server", "tracker")));
+    }
+
+    @Test
+    void aLeaderThatIsCutOffLateStillCausesTwoLeaders() {
+        assertEquals(
+                "fail",
+                run("gcd-birthday-election --partition student5@28s")
+                        .get("verdict")
+                        .asString());
+    }
+
+    @Test
+    void anExplicitEndWins() {
+        assertEquals(29_000, millis(run("gcd-birthday-election --partition student5@28s --until 29s")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("proof")
+    void eachFaultEndsAndMoreTimeChangesNoVerdict(Lab lab) {
+        assertAll(IntStream.range(0, QUESTIONS).mapToObj(number -> () -> {
+            Question question = Question.draw(lab, number, lab.started);
+            String command = lab.command + question;
+
+            JsonNode report = run(command);
+            JsonNode longer = run(command + " --until " + (millis(report) + 5L * lab.length + 120_000) + "ms");
+
+            assertTrue(millis(report) >= question.at + question.lasting, command);
+            assertEquals(longer.get("verdict"), report.get("verdict"), command);
+            assertEquals(failedChecks(longer), failedChecks(report), command);
+        }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("proof")
+    void aHarmlessRestartChangesNoVerdictOnALaterFault(Lab lab) {
+        String node = lab.victims.get(0);
+        String restarted = lab.command + new Question("--crash", node, lab.started, 10);
+        assertEquals(List.of(), failedChecks(run(restarted)), restarted);
+
+        assertAll(IntStream.range(0, QUESTIONS).mapToObj(number -> () -> {
+            Question later = Question.draw(lab, number, lab.length / 2).about(node);
+
+            assertEquals(
+                    failedChecks(run(lab.command + later)), failedChecks(run(restarted + later)), restarted + later);
+        }));
+    }
+
+    private JsonNode run(String command) {
+        Shell.Said said = Shell.in(directory).run(("run --json " + command).split(" "));
+        assertTrue(said.out().contains("\"verdict\""), command + ": " + said.err());
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    private static long millis(JsonNode report) {
+        return report.get("virtualNanos").asLong() / 1_000_000;
+    }
+
+    private static List<String> failedChecks(JsonNode report) {
+        return report.get("checks")
+                .valueStream()
+                .filter(check -> !check.get("holds").asBoolean())
+                .map(check -> check.get("name").asString())
+                .toList();
+    }
+}
