@@ -61,6 +61,17 @@ public final class GraphFile {
         return format.map(known -> known.read(text));
     }
 
+    /**
+     * Reads a table whose edges are in two columns, given by their names or their numbers from 1.
+     *
+     * @throws IllegalArgumentException if the table lacks a column, or is malformed
+     */
+    public static GraphDegrees readColumns(String text, String source, String target) {
+        DegreeCounter graph = new DegreeCounter();
+        EdgeList.read(text, source, target, graph);
+        return graph.degrees(GraphFormat.EDGELIST.title());
+    }
+
     /** Whether a text is a graph even if the user has chosen a column. */
     public static boolean isMarkup(String text) {
         return text.stripLeading().startsWith("<")

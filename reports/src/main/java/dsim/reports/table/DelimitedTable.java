@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.document.Numbers;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -66,6 +67,10 @@ public final class DelimitedTable {
 
     public boolean hasHeader() {
         return layout.header().isPresent();
+    }
+
+    public Optional<TableRow> header() {
+        return layout.header();
     }
 
     /** The first rows of data. */

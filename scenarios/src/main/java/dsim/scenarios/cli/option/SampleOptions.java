@@ -1,7 +1,9 @@
 package dsim.scenarios.cli.option;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Numbers;
+import dsim.reports.graphfile.AmbiguousEndsException;
 import dsim.reports.graphfile.GraphDegrees;
 import dsim.reports.graphfile.GraphFile;
 import dsim.reports.graphfile.GraphFormat;
@@ -13,6 +15,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -24,7 +27,8 @@ public final class SampleOptions {
     @Option(
             names = "--column",
             paramLabel = "NAME|N",
-            description = "The column of the values, by name or number from 1; all for every cell.")
+            description =
+                    "The column of the values, by name or number from 1; all for every cell. With --edges, the two columns of the nodes: A,B.")
     private Optional<String> column = Optional.empty();
 
     @Option(names = "--counts", description = "Expects a value and its count in each line.")
@@ -70,12 +74,13 @@ public final class SampleOptions {
     }
 
     private Sample parse(Console console, String file, boolean areWhole) {
-        boolean isColumn = counts || column.isPresent();
-        if ((edges || format.isPresent()) && isColumn) {
-            throw new UsageException(
-                    (edges ? "--edges" : "--format") + " cannot be combined with --counts or --column");
-        }
         Optional<GraphFormat> chosen = format.map(SampleOptions::format);
+        if (isGraph() && counts) {
+            throw new UsageException((edges ? "--edges" : "--format") + " cannot be combined with --counts");
+        } else if (column.isPresent()
+                && chosen.filter(known -> known != GraphFormat.EDGELIST).isPresent()) {
+            throw new UsageException("--format " + format.orElseThrow() + " cannot be combined with --column");
+        }
         Optional<DecimalMark> mark = decimal.map(SampleOptions::mark);
         String text = new InputFile(
                         console,
@@ -84,10 +89,7 @@ public final class SampleOptions {
                         "expected numbers, or with --counts a value and its count in each line")
                 .text();
         try {
-            Optional<GraphDegrees> graph = chosen.map(known -> known.read(text))
-                    .or(() -> isColumn && !GraphFile.isMarkup(text)
-                            ? Optional.empty()
-                            : GraphFile.read(file, text, edges));
+            Optional<GraphDegrees> graph = graph(file, text, chosen);
             if (graph.isPresent()) {
                 return new Sample(graph.get().tally(), graph.get().summary());
             }
@@ -99,9 +101,44 @@ public final class SampleOptions {
             }
             return new Sample(
                     counts ? Tally.ofCounts(numbers.counts()) : Tally.of(numbers.values()), numbers.summary());
+        } catch (AmbiguousEndsException e) {
+            throw new UsageException(
+                    file + ": " + e.getMessage() + ". Name the two columns of the nodes:",
+                    e.choices().stream()
+                            .map(ends -> commandWithEnds(console, ends))
+                            .collect(ImmutableList.toImmutableList()));
         } catch (IllegalArgumentException e) {
             throw new UsageException(file + ": " + e.getMessage());
         }
+    }
+
+    private boolean isGraph() {
+        return edges || format.isPresent();
+    }
+
+    private Optional<GraphDegrees> graph(String file, String text, Optional<GraphFormat> chosen) {
+        if (isGraph() && column.isPresent()) {
+            List<String> ends =
+                    Splitter.on(',').trimResults().omitEmptyStrings().splitToList(column.get());
+            if (ends.size() != 2) {
+                throw new UsageException("--column " + column.get()
+                        + ": an edge has two ends, so name two columns, as in --column from,to");
+            }
+            return Optional.of(GraphFile.readColumns(text, ends.get(0), ends.get(1)));
+        }
+        boolean isMeasurements = (counts || column.isPresent()) && !GraphFile.isMarkup(text);
+        return isMeasurements
+                ? Optional.empty()
+                : chosen.map(known -> known.read(text)).or(() -> GraphFile.read(file, text, edges));
+    }
+
+    private String commandWithEnds(Console console, String ends) {
+        ImmutableList.Builder<String> words =
+                ImmutableList.<String>builder().addAll(console.inputs().arguments());
+        if (!isGraph()) {
+            words.add("--edges");
+        }
+        return console.call().with(words.add("--column", ends).build()).toString();
     }
 
     private static GraphFormat format(String given) {

@@ -1,0 +1,97 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ObjectArrays;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** An edge table with further columns gives the fit of its two columns of nodes, or is refused with a command that does. */
+class EdgeColumnsTest {
+    private static final int NODES = 300;
+
+    @TempDir
+    private Path directory;
+
+    /** In the layout of a row, U and V are the ends, N is the number of the row, T a time that repeats, W a small weight, and K a key. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "id,edge1_id,edge2_id,node1_id,node2_id,capacity | N,K,K,U,V,K | node1_id,node2_id",
+                "channel,left,right,capacity | cN,pU,pV,K | left,right",
+                "round;sender;receiver | W;U;V | sender,receiver",
+                "caller,time,callee | U,T,V | caller,callee",
+                "'' | T U V | 2,3",
+                "'' | N,U,V,W | 2,3",
+            })
+    void offersTheColumnsOfTheNodes(String header, String layout, String ends) throws IOException {
+        double alpha = fit(measure("", "U V")).get("alpha").asDouble();
+
+        measure(header, layout).assertSays(ExitCode.USAGE, "--column " + ends);
+
+        JsonNode named = fit(measure(header, layout, "--column", ends));
+        assertEquals(NODES, named.get("n").asInt());
+        assertEquals(alpha, named.get("alpha").asDouble());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'' | U V W",
+                "'' | U V W T",
+                "'' | U,V,N",
+                "'' | U,V,W,W",
+                "left,right,first_seen,last_seen | U,V,T,T",
+                "node1_id,node2_id,edge1_id,edge2_id | U,V,K,K",
+                "Id,Source,Target,Weight | N,U,V,W",
+            })
+    void readsEndsThatHaveNoRival(String header, String layout) throws IOException {
+        assertEquals(
+                fit(measure("", "U V")).get("alpha"),
+                fit(measure(header, layout)).get("alpha"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"left", "left,left", "left,up", "1,2,3", "0,1"})
+    void refusesAnythingButTwoColumns(String ends) throws IOException {
+        measure("left,right,weight", "U,V,W", "--column", ends).assertSays(ExitCode.USAGE);
+    }
+
+    private static JsonNode fit(Shell.Said said) {
+        said.assertSays(ExitCode.OK);
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    private Shell.Said measure(String header, String layout, String... options) throws IOException {
+        Random random = new Random(5);
+        List<Integer> ends = new ArrayList<>(List.of(0));
+        List<String> rows = new ArrayList<>(List.of(header));
+        for (int row = 2; row < 2 * NODES; row++) {
+            int old = ends.get(random.nextInt(ends.size()));
+            ends.addAll(List.of(row / 2, old));
+            rows.add(layout.replace("U", "" + row / 2)
+                    .replace("V", "" + old)
+                    .replace("N", "" + row)
+                    .replace("T", "" + (1_700_000_000 + row / 3))
+                    .replace("W", "" + random.nextInt(50))
+                    .replace("K", "" + 2 * row));
+        }
+        Files.write(directory.resolve("table.csv"), rows);
+        String[] command = {"measure", "powerlaw", "table.csv", "--edges", "--bootstrap", "0", "--json"};
+        return Shell.in(directory).run(ObjectArrays.concat(command, options, String.class));
+    }
+}
