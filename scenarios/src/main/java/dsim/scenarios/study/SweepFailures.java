@@ -140,7 +140,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         return lacking.stream()
                 .findFirst()
                 .map(run -> "In " + Numbers.grouped(lacking.size()) + " of " + Numbers.counted(counted.size(), "run")
-                        + ", a check is vacuous. With seed " + seed(run)
+                        + ", a check is vacuous." + alsoFailed(lacking) + " With seed " + seed(run)
                         + (valuesHeading().isEmpty()
                                 ? ""
                                 : " and "
@@ -149,6 +149,17 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                         + ", "
                         + run.summary().untested().orElseThrow() + ".")
                 .orElse("");
+    }
+
+    /** The verdict of a run that has both a vacuous and a failed check is fail, so the summary does not count it as vacuous. */
+    private static String alsoFailed(List<Run> lacking) {
+        long failed = lacking.stream()
+                .filter(run -> run.summary().outcome() == Status.FAIL)
+                .count();
+        return failed == 0
+                ? ""
+                : " Another check fails in " + Numbers.grouped(failed) + " of these runs, which therefore "
+                        + (failed == 1 ? "counts" : "count") + " as failed, not as vacuous.";
     }
 
     private Table each(List<Run> failures, String title) {

@@ -53,7 +53,7 @@ record LossConclusion(List<LossResult> rivals) {
                 "At " + rivals.get(0).trial().lossText() + " loss, " + longest(rivals),
                 probings().map(Probing::sentence).collect(Collectors.joining(" ")),
                 cheapest(),
-                "Without probes, " + longest(withoutProbes));
+                "Among the elections that do not probe, " + longest(withoutProbes));
     }
 
     private long runs() {
