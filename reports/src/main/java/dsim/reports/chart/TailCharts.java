@@ -33,18 +33,27 @@ public final class TailCharts {
      * @param label the label of the x axis, such as {@code degree k}
      */
     public static Chart survival(String key, String title, String label, Tally tally, PowerLawStudy study) {
+        return withLaws(
+                observed(key, title, label, tally),
+                study,
+                tally.value(tally.distinct() - 1),
+                0.3 / tally.n(),
+                (law, at) -> law.survival(at));
+    }
+
+    /** Begins a chart like {@link #survival}, without any fitted law. Internal: may change in any release. */
+    public static Chart.Builder observed(String key, String title, String label, Tally tally) {
         int from = tally.indexOf(Double.MIN_VALUE);
         double[] x = new double[tally.distinct() - from];
         double[] y = new double[x.length];
         Arrays.setAll(x, i -> tally.value(from + i));
         Arrays.setAll(y, i -> (double) tally.reaching(from + i) / tally.n());
         int[] shown = apart(x, y);
-        Chart.Builder chart = Chart.titled(key, title, Axis.log(label), Axis.log("share of values ≥ x"))
+        return Chart.titled(key, title, Axis.log(label), Axis.log("share of values ≥ x"))
                 .with(Series.points(
                         "observed",
                         Arrays.stream(shown).mapToDouble(i -> x[i]).toArray(),
                         Arrays.stream(shown).mapToDouble(i -> y[i]).toArray()));
-        return withLaws(chart, study, x[x.length - 1], 0.3 / tally.n(), (law, at) -> law.survival(at));
     }
 
     /** The indexes of the points of a decreasing curve that are distinguishable on logarithmic axes. Keeps first and last. */

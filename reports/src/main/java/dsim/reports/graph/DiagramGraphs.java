@@ -2,7 +2,9 @@ package dsim.reports.graph;
 
 import dsim.document.GraphDiagram;
 import dsim.document.GraphDiagram.Node;
+import dsim.document.Section;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jgrapht.Graph;
 import org.jgrapht.graph.DefaultEdge;
@@ -21,6 +23,14 @@ public final class DiagramGraphs {
     /** The graph without dead nodes and their links. */
     public static Graph<String, DefaultEdge> alive(GraphDiagram diagram) {
         return of(diagram, node -> node.state() != GraphDiagram.State.DEAD);
+    }
+
+    /** The first graph among the sections of a report, without its dead nodes. */
+    public static Optional<Graph<String, DefaultEdge>> aliveIn(List<Section> sections) {
+        return sections.stream()
+                .filter(GraphDiagram.class::isInstance)
+                .map(section -> alive((GraphDiagram) section))
+                .findFirst();
     }
 
     private static Graph<String, DefaultEdge> of(GraphDiagram diagram, Predicate<Node> isWanted) {

@@ -6,6 +6,7 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.reports.graphfile.GraphSource;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -33,6 +34,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
     private final Console console;
     private final Study<O> study;
     private final RecordOptions<O> options;
+    private final GraphArgument graph = new GraphArgument();
     private final Jobs jobs = new Jobs();
     private final ReportOptions files = new ReportOptions();
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
@@ -42,6 +44,9 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         this.study = study;
         ParamOption.describe(spec, study.word(), study.summary());
         this.options = new RecordOptions<>(study.options(), spec);
+        if (GraphSource.Wanted.class.isAssignableFrom(study.options())) {
+            spec.addMixin("graph", CommandSpec.forAnnotatedObject(graph));
+        }
         spec.addMixin("jobs", CommandSpec.forAnnotatedObject(jobs));
         spec.addMixin("files", CommandSpec.forAnnotatedObject(files));
     }
@@ -71,9 +76,10 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         files.check(console);
         int threads = jobs.count();
         O given = options.read(console, spec.commandLine().getParseResult());
+        graph.check(options.words(spec.commandLine().getParseResult()));
         try (Interruption interruption = new Interruption(console)) {
             StudyTrials trials =
-                    new StudyTrials(console, spec.commandLine().getParseResult(), files, threads, interruption);
+                    new StudyTrials(console, spec.commandLine().getParseResult(), files, graph, threads, interruption);
             try {
                 Document report = study.report().apply(given, trials);
                 files.print(console, report);
@@ -95,6 +101,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         return console.call()
                 .with(ImmutableList.<String>builder()
                         .add("measure", study.word())
+                        .addAll(graph.words())
                         .addAll(options.words(spec.commandLine().getParseResult()))
                         .build());
     }

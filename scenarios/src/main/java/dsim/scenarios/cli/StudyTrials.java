@@ -11,6 +11,7 @@ import dsim.check.Measurement;
 import dsim.check.Verdict;
 import dsim.document.Command;
 import dsim.live.EndpointException;
+import dsim.reports.graphfile.GraphSource;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
@@ -32,16 +33,18 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jgrapht.Graphs;
 import picocli.CommandLine;
 
 /** Executes the trials of a study on several threads, until Ctrl-C. */
-final class StudyTrials implements Trials, SeededTrials, Invocation {
+final class StudyTrials implements Trials, SeededTrials, Invocation, GraphSource {
 
     private static final String FILE = "trial.yaml";
 
     private final Console console;
     private final CommandLine.ParseResult parsed;
     private final ReportOptions files;
+    private final GraphArgument graph;
     private final int threads;
     private final Interruption interruption;
     private final ScenarioReader reader;
@@ -52,11 +55,13 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
             Console console,
             CommandLine.ParseResult parsed,
             ReportOptions files,
+            GraphArgument graph,
             int threads,
             Interruption interruption) {
         this.console = console;
         this.parsed = parsed;
         this.files = files;
+        this.graph = graph;
         this.threads = threads;
         this.interruption = interruption;
         this.reader = new ScenarioReader(console.algorithms());
@@ -82,6 +87,16 @@ final class StudyTrials implements Trials, SeededTrials, Invocation {
     @Override
     public boolean isTextOnly() {
         return !files.isJson() && !files.isAsked();
+    }
+
+    @Override
+    public boolean hasGraphs() {
+        return graph.isGiven();
+    }
+
+    @Override
+    public ImmutableList<Graphs> graphs(List<Integer> sizes, List<Long> seeds) {
+        return graph.read(console, this, interruption, sizes, seeds);
     }
 
     /** The progress, such as {@code 7 of 40 trials}. */

@@ -85,19 +85,6 @@ final class SweepNotes {
         return mean.method() == MeanInterval.Method.FEW_RUNS || mean.method() == MeanInterval.Method.FEW_EXCEPTIONS;
     }
 
-    /** Says in how many runs α was fitted to an overlay that is not connected; empty if there is no such run. */
-    static String splitOverlays(List<Point> points, List<String> metrics) {
-        long split = points.stream()
-                .flatMapToDouble(
-                        point -> Arrays.stream(point.values().getOrDefault("overlay.components", new double[0])))
-                .filter(components -> components > 1)
-                .count();
-        return split == 0 || metrics.stream().noneMatch(name -> name.startsWith("overlay.alpha"))
-                ? ""
-                : "In " + Numbers.counted(split, "run")
-                        + ", some peers have no link or the overlay falls apart, so α does not describe one network.";
-    }
-
     /** Names the first point whose runs stop before all nodes have started; empty if there is none. */
     static String lateNodes(SweepPlan plan) {
         for (SweepPoint point : plan.points()) {

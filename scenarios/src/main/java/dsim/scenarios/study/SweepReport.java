@@ -163,7 +163,7 @@ public final class SweepReport {
         this.points = Streams.zip(result.plan().points().stream(), result.runs().stream(), Point::of)
                 .collect(ImmutableList.toImmutableList());
         this.labels = new SweepLabels(result.plan());
-        this.shown = shown();
+        this.shown = SweepAlpha.addedTo(shown(), points);
         IntStream.range(0, points.size())
                 .filter(i ->
                         result.isControl(i) && points.get(i).outcomes().verdict(result.demandAt(i)) == Status.VACUOUS)
@@ -250,8 +250,10 @@ public final class SweepReport {
                 .toList();
         SweepFailures failures = new SweepFailures(result.plan(), command);
         Answer answer = Answer.of(
-                        SweepNotes.splitOverlays(points, shown),
+                        SweepAlpha.splitOverlays(points, shown),
                         trend(shown.get(0)),
+                        SweepAlpha.caveat(
+                                points, shown.stream().limit(BRIEF_METRICS_MAX).toList()),
                         SweepNotes.lateNodes(result.plan()),
                         untestedPoint(),
                         failures.untested(judged),

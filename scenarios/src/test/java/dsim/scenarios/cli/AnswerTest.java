@@ -284,7 +284,7 @@ class AnswerTest {
     }
 
     @Test
-    void saysIfOnlyASmallerOverlayPassesForAPowerLaw() {
+    void quotesTheLargestOverlayWhateverTheSmallerOnesShow() {
         Shell.in(directory)
                 .run(
                         "measure",
@@ -295,7 +295,7 @@ class AnswerTest {
                         "--sizes",
                         "30,500",
                         "--seeds=1..5")
-                .assertSays(ExitCode.OK, "for 30 peers", "With 500 peers and 5 seeds, the test rejects");
+                .assertSays(ExitCode.OK, "for 500 peers (p");
     }
 
     @Test

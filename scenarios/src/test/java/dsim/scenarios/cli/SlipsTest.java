@@ -81,8 +81,7 @@ class SlipsTest {
         "run bully-leader-crash --seeds 1..10, dsim sweep bully-leader-crash --seeds 1..10",
         "run bully-leader-crash --json out.json, dsim run bully-leader-crash --json > out.json",
         "measure bully, dsim measure elections",
-        "measure degrees.csv, dsim measure powerlaw degrees.csv",
-        "measure alpha degrees.csv, dsim measure powerlaw degrees.csv"
+        "measure degrees.csv, dsim measure powerlaw degrees.csv"
     })
     void answersWithACommand(String slip, String remedy) throws IOException {
         Files.writeString(directory.resolve("lab.py"), "import socket\n");

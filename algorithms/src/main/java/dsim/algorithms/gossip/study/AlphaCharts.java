@@ -14,7 +14,6 @@ import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -30,27 +29,10 @@ final class AlphaCharts {
     static ImmutableList<Chart> leading(AlphaReport report) {
         return ImmutableList.<Chart>builder()
                 .add(besideClaim(report))
-                .addAll(fittedDegrees(report))
+                .addAll(report.mainRules().stream()
+                        .flatMap(rule -> DegreeChart.of(report.largest(rule).quoted()).stream())
+                        .iterator())
                 .build();
-    }
-
-    private static ImmutableList<Chart> fittedDegrees(AlphaReport report) {
-        return report.mainRules().stream()
-                .map(rule -> report.powerLaws().stream()
-                        .filter(fit -> fit.theory().equals(rule))
-                        .findFirst()
-                        .orElse(report.largest(rule)))
-                .filter(fit -> fit.study().isPresent())
-                .map(fit -> TailCharts.survival(
-                        "",
-                        "Degrees of " + Numbers.grouped(fit.n()) + " peers"
-                                + (fit.overlays() > 1 ? ", " + fit.overlays() + " overlays pooled: " : ": ")
-                                + fit.theory().title()
-                                + (fit.isEven() ? " (no power law, so the fit means nothing)" : ""),
-                        "degree x",
-                        fit.tally(),
-                        fit.study().orElseThrow()))
-                .collect(toImmutableList());
     }
 
     /** The exponents of the main rules against the number of peers, beside the claim. */
@@ -58,7 +40,10 @@ final class AlphaCharts {
         Chart.Builder chart =
                 Chart.titled("", "The exponent α of the degrees", Axis.log("number of peers N"), Axis.log("α"));
         for (AttachmentTheory rule : report.mainRules()) {
-            chart.with(report.largest(rule).isEven() ? usualFits(report, rule) : medians(report, rule));
+            chart.with(report.largest(rule).quoted().isUsual() ? usualFits(report, rule) : medians(report, rule));
+            rule.exponent()
+                    .ifPresent(theory ->
+                            chart.level(theory, "theory for preferential: " + Numbers.significant(theory, 3)));
         }
         if (report.topHalf().isPresent()) {
             AlphaClaim.series(report.sizes().last())
@@ -73,10 +58,10 @@ final class AlphaCharts {
 
     private static Series usualFits(AlphaReport report, AttachmentTheory rule) {
         List<DegreeFit> fitted = report.of(rule).stream()
-                .filter(fit -> fit.usualAlpha().isPresent())
+                .filter(fit -> fit.fits().usualAlpha().isPresent())
                 .toList();
         double[] alphas = fitted.stream()
-                .mapToDouble(fit -> fit.usualAlpha().orElseThrow())
+                .mapToDouble(fit -> fit.fits().usualAlpha().orElseThrow())
                 .toArray();
         return Series.estimates(
                 rule.title() + ", usual fit",
@@ -87,10 +72,11 @@ final class AlphaCharts {
     }
 
     private static Series medians(AlphaReport report, AttachmentTheory rule) {
-        List<DegreeFit> fitted =
-                report.of(rule).stream().filter(fit -> fit.alpha().isPresent()).toList();
+        List<DegreeFit> fitted = report.of(rule).stream()
+                .filter(fit -> fit.fits().alpha().isPresent())
+                .toList();
         List<MedianAlpha> alphas =
-                fitted.stream().map(fit -> fit.alpha().orElseThrow()).toList();
+                fitted.stream().map(fit -> fit.fits().alpha().orElseThrow()).toList();
         return Series.estimates(
                 rule.title(),
                 fitted.stream().mapToDouble(DegreeFit::n).toArray(),
@@ -113,8 +99,8 @@ final class AlphaCharts {
         Chart.Builder forPeople =
                 bySize("", "Median α, where theory has a power law").caption(MEDIANS);
         double[] sizes = report.fits().stream()
-                .filter(fit ->
-                        fit.theory().exponent().isPresent() && fit.alpha().isPresent())
+                .filter(fit -> fit.theory().exponent().isPresent()
+                        && fit.fits().alpha().isPresent())
                 .mapToDouble(DegreeFit::n)
                 .distinct()
                 .sorted()
@@ -149,8 +135,8 @@ final class AlphaCharts {
                                 rule.title(),
                                 own.stream().mapToDouble(DegreeFit::n).toArray(),
                                 numbers(own, study -> study.fit().alpha()),
-                                numbers(own, AlphaReport::low),
-                                numbers(own, AlphaReport::high))
+                                numbers(own, FitColumns::low),
+                                numbers(own, FitColumns::high))
                         .withColour(report.colour(rule)));
             }
         }
@@ -159,21 +145,28 @@ final class AlphaCharts {
 
     private static double[] numbers(ImmutableList<DegreeFit> fits, ToDoubleFunction<PowerLawStudy> number) {
         return fits.stream()
-                .mapToDouble(fit -> number.applyAsDouble(fit.study().orElseThrow()))
+                .mapToDouble(fit -> number.applyAsDouble(fit.fits().pooled().orElseThrow()))
                 .toArray();
     }
 
-    /** The degrees with the largest number of peers, beside theory or the fitted laws. */
-    static Optional<Chart> degrees(DegreeFit fit, int colour) {
+    /** The degrees with the largest number of peers, beside theory. Where theory has no law, only programs get the pooled fit. */
+    static ImmutableList<Chart> degrees(DegreeFit fit, int colour) {
         String key = fit.theory().title();
         String title = key + ", N = " + Numbers.grouped(fit.n());
+        Tally tally = fit.fits().tally();
         if (fit.theory().rule().isTopHalf()) {
-            return Optional.of(byRank(key, title, fit, colour));
+            return ImmutableList.of(byRank(key, title, fit, colour));
         }
         return fit.theory()
                 .law()
-                .map(law -> besideTheory(key, title, fit.tally(), law, colour))
-                .or(() -> fit.study().map(study -> TailCharts.survival(key, title, "degree k", fit.tally(), study)));
+                .map(law -> ImmutableList.of(besideTheory(key, title, tally, law, colour)))
+                .or(() -> fit.fits()
+                        .pooled()
+                        .map(study -> ImmutableList.of(
+                                TailCharts.observed("", title, "degree k", tally)
+                                        .build(),
+                                TailCharts.survival(key, "", "degree k", tally, study))))
+                .orElse(ImmutableList.of());
     }
 
     private static Chart besideTheory(String key, String title, Tally tally, DegreeLaw law, int colour) {
@@ -195,6 +188,7 @@ final class AlphaCharts {
 
     private static Chart byRank(String key, String title, DegreeFit fit, int colour) {
         int[] half = fit.halfGraph();
+        int[] degrees = fit.degrees();
         int[] ranks = IntStream.range(0, half.length)
                 .filter(i -> i % StrictMath.max(1, half.length / 100) == 0)
                 .toArray();
@@ -209,14 +203,14 @@ final class AlphaCharts {
                                 "measured",
                                 x,
                                 Arrays.stream(ranks)
-                                        .mapToDouble(i -> fit.degrees().get(i))
+                                        .mapToDouble(i -> degrees[i])
                                         .toArray())
                         .withColour(colour))
                 .build();
     }
 
     private static boolean hasExponent(DegreeFit fit) {
-        return fit.isLargeEnough()
-                && fit.study().orElseThrow().tail().exponential().favoursPowerLaw();
+        return fit.fits().isLargeEnough()
+                && fit.fits().pooled().orElseThrow().tail().exponential().favoursPowerLaw();
     }
 }

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Range;
 import dsim.document.Numbers;
 import dsim.document.Series;
-import dsim.reports.stats.PowerLawStudy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -19,6 +18,9 @@ enum AlphaClaim {
     FOUR_PEERS(Range.singleton(4), Range.singleton(4.8)),
     ABOVE_TWENTY(Range.closed(20, 30), Range.singleton(3.0)),
     LARGE(Range.greaterThan(30), Range.closed(2.0, 3.0));
+
+    static final String STATEMENT =
+            "A published lab claims that top-half gives α\u00a0=\u00a04.8 with 4 peers, 3 with just over 20, and between 2 and 3 with more.";
 
     private static final String MAIN_PART = "the claim that α falls to between 2 and 3";
 
@@ -79,34 +81,28 @@ enum AlphaClaim {
     private static String conclusion(DegreeFit fit) {
         if (!LARGE.sizes.contains(fit.n())) {
             return "A test of " + MAIN_PART + " needs more than " + LARGE.sizes.lowerEndpoint() + " peers.";
-        } else if (fit.isEven()
-                || fit.study().isEmpty()
-                || fit.study().get().finding() == PowerLawStudy.Finding.REJECTED) {
+        } else if (fit.quoted().conclusion().rulesOutPowerLaw()) {
             return "Connecting to the top half builds no power law, so " + MAIN_PART + " does not hold.";
-        } else if (!fit.isPowerLaw()) {
+        } else if (fit.quoted().conclusion() != QuotedAlpha.Conclusion.POWER_LAW) {
             return "It remains open whether connecting to the top half builds a power law here, so " + MAIN_PART
                     + " is not confirmed.";
         }
         return "In these overlays, " + MAIN_PART
-                + (LARGE.claimed.contains(fit.alpha().orElseThrow().median()) ? " holds." : " does not hold.");
+                + (LARGE.claimed.contains(fit.fits().alpha().orElseThrow().median()) ? " holds." : " does not hold.");
     }
 
-    /** Quotes the claim, and gives the measured exponents beside it. Empty if top-half was not measured. */
-    static Optional<String> comparison(AlphaReport report) {
-        return report.topHalf().map(rule -> {
-            Map<AlphaClaim, Integer> tested = testedSizes(report);
-            List<String> measured = report.of(rule).stream()
-                    .filter(fit ->
-                            tested.containsValue(fit.n()) && fit.usualAlpha().isPresent())
-                    .map(fit -> Numbers.grouped(fit.usualAlpha().orElseThrow(), 2) + " with " + Numbers.grouped(fit.n())
-                            + "\u00a0peers")
-                    .toList();
-            return "A published lab claims that top-half gives α\u00a0=\u00a04.8 with 4 peers, 3 with just over 20, and"
-                    + " between 2 and 3 with more."
-                    + (measured.isEmpty()
-                            ? ""
-                            : " The usual fit (Python's powerlaw.Fit) gives " + list(measured) + ".");
-        });
+    /** The measured exponents for the parts of the claim. Empty if no part was tested. */
+    static Optional<String> measured(AlphaReport report) {
+        Map<AlphaClaim, Integer> tested = testedSizes(report);
+        List<String> measured = report.topHalf().map(report::of).orElse(ImmutableList.of()).stream()
+                .filter(fit ->
+                        tested.containsValue(fit.n()) && fit.fits().usualAlpha().isPresent())
+                .map(fit -> Numbers.grouped(fit.fits().usualAlpha().orElseThrow(), 2) + " with "
+                        + Numbers.grouped(fit.n()) + "\u00a0peers")
+                .toList();
+        return measured.isEmpty()
+                ? Optional.empty()
+                : Optional.of("For top-half, the usual fit (Python's powerlaw.Fit) gives " + list(measured) + ".");
     }
 
     /** The largest measured size that each part of the claim applies to. */
@@ -138,7 +134,7 @@ enum AlphaClaim {
         tested.forEach((part, n) -> report.of(rule).stream()
                 .filter(fit -> fit.n() == n)
                 .findFirst()
-                .flatMap(DegreeFit::usualAlpha)
+                .flatMap(fit -> fit.fits().usualAlpha())
                 .ifPresent(value -> alphas.put(part, value)));
         return Optional.of(new Result(rule, ImmutableMap.copyOf(alphas))).filter(any -> alphas.size() == tested.size());
     }

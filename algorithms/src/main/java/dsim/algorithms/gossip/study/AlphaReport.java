@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ObjectArrays;
-import com.google.common.math.Stats;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -17,20 +16,15 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
-import dsim.reports.stats.Interval;
 import dsim.reports.stats.PowerLawStudy;
-import dsim.reports.stats.PowerLawStudy.Finding;
-import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import dsim.reports.wording.Fold;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,6 +34,7 @@ import java.util.stream.Stream;
  * @param fits one for each rule and number of peers
  */
 record AlphaReport(ImmutableList<DegreeFit> fits) {
+    private static final FitColumns<DegreeFit> COLUMNS = new FitColumns<>(DegreeFit::quoted);
 
     ImmutableList<AttachmentTheory> rules() {
         return fits.stream().map(DegreeFit::theory).distinct().collect(toImmutableList());
@@ -68,13 +63,9 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return own.get(own.size() - 1);
     }
 
-    /** The largest overlay of each rule that passes the test for a power law. */
-    ImmutableList<DegreeFit> powerLaws() {
-        return rules().stream()
-                .flatMap(rule -> of(rule).reverse().stream()
-                        .filter(DegreeFit::isPowerLaw)
-                        .limit(1))
-                .collect(toImmutableList());
+    /** The α of each rule with its largest number of peers. */
+    ImmutableList<QuotedAlpha> quotedForLargest() {
+        return rules().stream().map(rule -> largest(rule).quoted()).collect(toImmutableList());
     }
 
     /** The rule that the lab's claim is about, if it was measured. */
@@ -110,23 +101,11 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
 
     private Table verdicts() {
         Table.Builder table =
-                bySize("Is it a power law? The test of all overlays of a size together", Column.below("", "degrees"));
+                bySize("Is it a power law? The test of the median overlay of each size", Column.below("", "degrees"));
         for (AttachmentTheory rule : rules()) {
-            table.row(ObjectArrays.concat(row(rule, AlphaReport::verdict), degrees(rule)));
+            table.row(ObjectArrays.concat(row(rule, fit -> fit.quoted().conclusion().word), degrees(rule)));
         }
         return table.build();
-    }
-
-    static String verdict(DegreeFit fit) {
-        if (fit.study().isEmpty() || fit.isEven()) {
-            return "no";
-        }
-        Finding finding = fit.study().get().finding();
-        return switch (finding) {
-            case POWER_LAW -> "yes";
-            case NOT_ENOUGH_DATA -> "short\u00a0tail";
-            case REJECTED, UNDECIDED, UNTESTED -> words(finding);
-        };
     }
 
     /** A table with a row for each rule and a column for each number of peers. */
@@ -157,35 +136,6 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return n <= 4 ? "4.8" : n <= 20 ? "3 to 4.8" : "2 to 3";
     }
 
-    private static Value exponent(DegreeFit fit) {
-        PowerLawStudy study = fit.study().orElseThrow();
-        return study.interval().isPresent()
-                ? new Value.Estimate(study.fit().alpha(), low(study), high(study))
-                : Value.of(study.fit().alpha(), 2);
-    }
-
-    private static Value usualMean(DegreeFit fit, Scale scale) {
-        Stats alphas = fit.usualAlphas(scale);
-        return alphas.count() > 0 ? Value.of(alphas.mean(), 4) : Value.NONE;
-    }
-
-    private static Value usualDeviation(DegreeFit fit) {
-        Stats alphas = fit.usualAlphas(Scale.CONTINUOUS);
-        return alphas.count() > 1 ? Value.of(alphas.sampleStandardDeviation(), 4) : Value.NONE;
-    }
-
-    private static String words(Finding finding) {
-        return finding.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    static double low(PowerLawStudy study) {
-        return study.interval().map(Interval::low).orElse(Double.NaN);
-    }
-
-    static double high(PowerLawStudy study) {
-        return study.interval().map(Interval::high).orElse(Double.NaN);
-    }
-
     /** Theory, and whether the measured degrees agree. */
     private String degrees(AttachmentTheory rule) {
         DegreeFit largest = largest(rule);
@@ -208,81 +158,31 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     // ---- details
 
     private Table quality() {
-        return Table.of(
+        Table.Columns<DegreeFit> table = Table.of(
                         "",
-                        "The fits that are tested, of all overlays together (LR: Vuong's z, positive for the power law)",
-                        Iterables.filter(fits, DegreeFit::isLargeEnough))
+                        "The pooled fit, of all overlays together (LR: Vuong's z, positive for the power law)",
+                        Iterables.filter(fits, fit -> fit.fits().isLargeEnough()))
                 .leading(2)
                 .words("", "rule", fit -> fit.theory().title())
-                .numbers("", "N", DegreeFit::n)
-                .numbers("", "pooled α", AlphaReport::exponent)
-                .numbers("", "x_min", number(study -> study.fit().xMin(), 0))
-                .numbers("", "n_tail", number(study -> study.fit().tail(), 0))
-                .numbers("", "D", number(study -> study.fit().distance(), 3))
-                .numbers("", "p", number(AlphaReport::p, 2))
-                .numbers(
-                        "", "LR exp", number(study -> study.tail().exponential().z(), 1))
-                .numbers("", "LR ln", number(study -> study.tail().logNormal().z(), 1))
-                .build();
-    }
-
-    private static double p(PowerLawStudy study) {
-        return study.bootstrap().map(test -> test.p()).orElse(Double.NaN);
-    }
-
-    private static Function<DegreeFit, Optional<Value>> number(ToDoubleFunction<PowerLawStudy> number, int decimals) {
-        return fit -> fit.study().map(study -> Value.of(number.applyAsDouble(study), decimals));
+                .numbers("", "N", DegreeFit::n);
+        return COLUMNS.pooled(table).build();
     }
 
     /** A row for each fit. */
     private Table data() {
-        return Table.of("overlays", "Overlays", fits)
+        Table.Columns<DegreeFit> table = Table.of("overlays", "Overlays", fits)
                 .words("rule", "rule", fit -> fit.theory().title())
                 .numbers("peers", "N", DegreeFit::n)
-                .numbers("overlays", "overlays", DegreeFit::overlays)
+                .numbers("overlays", "overlays", fit -> fit.fits().overlays())
                 .words("builtBy", "built by", fit -> fit.isByProtocol() ? "protocol" : "rule")
-                .numbers(
-                        "edges",
-                        "edges",
-                        fit -> fit.degrees().stream().asLongStream().sum() / 2)
+                .numbers("edges", "edges", fit -> fit.fits().edges())
                 .words(
                         "halfGraph",
                         "half graph",
                         fit -> Optional.of(fit)
                                 .filter(any -> any.theory().rule().isTopHalf())
-                                .map(DegreeFit::isHalfGraph))
-                .numbers("alpha", "alpha", number(study -> study.fit().alpha(), 4))
-                .numbers("alphaLow", "alpha low", number(AlphaReport::low, 4))
-                .numbers("alphaHigh", "alpha high", number(AlphaReport::high, 4))
-                .numbers("xmin", "xmin", number(study -> study.fit().xMin(), 0))
-                .numbers("ntail", "ntail", number(study -> study.fit().tail(), 0))
-                .numbers("D", "D", number(study -> study.fit().distance(), 4))
-                .numbers("p", "p", number(AlphaReport::p, 4))
-                .numbers(
-                        "lrExponential",
-                        "lr exponential z",
-                        number(study -> study.tail().exponential().z(), 4))
-                .numbers(
-                        "lrLognormal",
-                        "lr lognormal z",
-                        number(study -> study.tail().logNormal().z(), 4))
-                .numbers(
-                        "alphaFromLeastDegree",
-                        "alpha from the least degree",
-                        number(study -> study.whole().law().alpha(), 4))
-                .words(
-                        "verdict",
-                        "verdict",
-                        fit -> fit.study().map(PowerLawStudy::verdict).orElse("all degrees are equal"))
-                .numbers("alphaUsual", "usual alpha", fit -> usualMean(fit, Scale.CONTINUOUS))
-                .numbers("alphaUsualDeviation", "usual alpha deviation", AlphaReport::usualDeviation)
-                .numbers("alphaUsualDiscrete", "usual discrete alpha", fit -> usualMean(fit, Scale.DISCRETE))
-                .numbers("alphaMedian", "median alpha", fit -> fit.alpha().map(alpha -> Value.of(alpha.median(), 4)))
-                .numbers(
-                        "alphaSpread",
-                        "alpha spread",
-                        fit -> fit.alpha().flatMap(MedianAlpha::spread).map(half -> Value.of(half, 4)))
-                .build();
+                                .map(DegreeFit::isHalfGraph));
+        return COLUMNS.data(table).build();
     }
 
     /** The number of peers of each degree, for programs that read the report. */
@@ -290,7 +190,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
         return Table.of("degrees", "", fits)
                 .words("rule", "rule", fit -> fit.theory().title())
                 .numbers("peers", "N", DegreeFit::n)
-                .words("degrees", "degrees", fit -> peersByDegree(fit.tally()))
+                .words("degrees", "degrees", fit -> peersByDegree(fit.fits().tally()))
                 .build();
     }
 
@@ -306,13 +206,13 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this)).add(Fold.MARK);
-        sections.addAll(AlphaCharts.againstSize(this)).add(AlphaAnswer.table(this, ""), quality(), verdicts());
+        sections.addAll(AlphaCharts.againstSize(this)).add(AlphaTable.of(this, ""), verdicts(), quality());
 
         sections.add(usualExponents(), AlphaAnswer.remarks(this));
         AlphaAnswer.originOfTheClaim(fits)
                 .ifPresent(origin -> sections.add(new Paragraphs("claim", "", ImmutableList.of(origin))));
 
-        rules().forEach(rule -> AlphaCharts.degrees(largest(rule), colour(rule)).ifPresent(sections::add));
+        rules().forEach(rule -> sections.addAll(AlphaCharts.degrees(largest(rule), colour(rule))));
         sections.add(tallies(), DeprecatedFields.of(fits));
         sections.add(new Paragraphs(
                 "notes",
@@ -321,7 +221,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                         "Undecided: another law explains the degrees as well as a power law. Short tail: the best fit"
                                 + " covers fewer than "
                                 + PowerLawStudy.TAIL_MIN + " peers.",
-                        "Rejected: the degrees differ from the fitted law by more than chance. Preferential attachment"
+                        "Roughly: the degrees differ from the fitted law by more than chance. Preferential attachment"
                                 + " gives a power law for large degrees only, so large samples reject it from a small"
                                 + " x_min up.",
                         "Quote the median α with its spread, within which half of the overlays lie. There is none for fewer than "

@@ -1,131 +1,67 @@
 package dsim.algorithms.gossip.study;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.math.Stats;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.reports.stats.DegreeLaw;
 import dsim.reports.stats.Degrees;
-import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
-import dsim.reports.stats.PowerLawStudy.Finding;
-import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * The degrees of the peers of one or several overlays, and the power law that fits them best.
+ * The overlays that a rule has built with one number of peers, and the fits to their degrees.
  *
- * @param theory of the rule by which the overlays grew
  * @param n number of peers of each overlay
- * @param degrees of all peers of all overlays, rising
- * @param study empty if there are no two different degrees
- * @param usualFits the usual fits of the single overlays, on both scales
- * @param alpha the exponent to quote; empty if none makes sense
  */
-record DegreeFit(
-        AttachmentTheory theory,
-        int n,
-        boolean isByProtocol,
-        ImmutableIntArray degrees,
-        Optional<PowerLawStudy> study,
-        ImmutableList<PowerLawFit> usualFits,
-        Optional<MedianAlpha> alpha) {
+record DegreeFit(AttachmentTheory theory, int n, boolean isByProtocol, OverlayFits fits) {
 
-    /**
-     * Fits power laws to the degrees of some overlays.
-     *
-     * @param isTextOnly whether to skip the bootstrap of a tail that is too short, since only the data files contain its results
-     */
+    /** Fits power laws to the degrees of some overlays; see {@link OverlayFits#of}. */
     static DegreeFit of(
             OverlayGrowth growth,
             boolean isByProtocol,
             ImmutableList<ImmutableIntArray> overlays,
             PowerLawStudy.Plan plan,
             boolean isTextOnly) {
-        int[] rising = overlays.stream()
-                .flatMapToInt(ImmutableIntArray::stream)
-                .sorted()
-                .toArray();
-        ImmutableList.Builder<PowerLawFit> usualFits = ImmutableList.builder();
+        AttachmentTheory theory = new AttachmentTheory(growth.rule());
         List<Tally> tallies =
                 overlays.stream().map(overlay -> Tally.of(overlay.toArray())).toList();
-        for (Tally tally : tallies) {
-            for (Scale scale : Scale.values()) {
-                PowerLawFit.usual(scale, tally).ifPresent(usualFits::add);
-            }
-        }
-        Tally all = Tally.of(rising);
-        boolean skipsTest =
-                isTextOnly && isFitted(all) && PowerLawFit.of(plan.scale(), all).tail() < PowerLawStudy.TAIL_MIN;
-        AttachmentTheory theory = new AttachmentTheory(growth.rule());
-        boolean hasTail =
-                growth.rule().attach() != Attachment.Rule.CAPPED_RANDOM && !isEven(theory, growth.n(), rising);
         return new DegreeFit(
                 theory,
                 growth.n(),
                 isByProtocol,
-                ImmutableIntArray.copyOf(rising),
-                study(all, skipsTest ? plan.withSamples(0) : plan),
-                usualFits.build(),
-                hasTail ? MedianAlpha.of(tallies) : Optional.empty());
+                OverlayFits.of(tallies, shape(theory, growth.n(), tallies), plan, isTextOnly));
     }
 
-    int overlays() {
-        return degrees.length() / n;
+    private static OverlayFits.Shape shape(AttachmentTheory theory, int n, List<Tally> overlays) {
+        if (theory.rule().attach() == Attachment.Rule.CAPPED_RANDOM) {
+            return OverlayFits.Shape.CAPPED;
+        }
+        boolean isHalfGraph = theory.rule().isTopHalf()
+                && overlays.size() == 1
+                && Arrays.equals(halfGraph(theory, n), rising(overlays.get(0)));
+        return isHalfGraph ? OverlayFits.Shape.EVEN : OverlayFits.Shape.OPEN;
     }
 
-    /** The exponents of the single overlays. */
-    Stats usualAlphas(Scale scale) {
-        return Stats.of(usualFits.stream()
-                .filter(fit -> fit.law().scale() == scale)
-                .mapToDouble(PowerLawFit::alpha)
-                .toArray());
-    }
-
-    /** The mean exponent of the single overlays, with degrees treated as continuous. */
-    Optional<Double> usualAlpha() {
-        return Optional.of(usualAlphas(Scale.CONTINUOUS))
-                .filter(alphas -> alphas.count() > 0)
-                .map(Stats::mean);
-    }
-
-    boolean isPowerLaw() {
-        return alpha.isPresent()
-                && study.filter(found -> found.finding() == Finding.POWER_LAW).isPresent();
-    }
-
-    /** Whether the degrees are spread evenly, which rules out a power law without a test. */
-    boolean isEven() {
-        return isEven(theory, n, degrees.toArray());
-    }
-
-    private static boolean isEven(AttachmentTheory theory, int n, int[] rising) {
-        return theory.rule().isTopHalf() && Arrays.equals(halfGraph(theory, n), rising);
+    QuotedAlpha quoted() {
+        return new QuotedAlpha(theory.title(), fits, fits.isEven(), theory.exponent());
     }
 
     boolean isHalfGraph() {
-        return Arrays.equals(halfGraph(), degrees.toArray());
+        return fits.isEven();
     }
 
-    /** The power law that fits some degrees best; empty if there are no two different ones. */
-    static Optional<PowerLawStudy> study(Tally tally, PowerLawStudy.Plan plan) {
-        return isFitted(tally) ? Optional.of(PowerLawStudy.of(tally, plan)) : Optional.empty();
+    /** The degree of each peer of all overlays, rising. */
+    int[] degrees() {
+        return rising(fits.tally());
     }
 
-    static boolean isFitted(Tally tally) {
-        return tally.distinct() - tally.indexOf(Double.MIN_VALUE) >= 2;
-    }
-
-    Tally tally() {
-        return Tally.of(degrees.toArray());
-    }
-
-    /** Whether there are enough peers for a statement on a power law. */
-    boolean isLargeEnough() {
-        return study.filter(found -> found.finding() != Finding.NOT_ENOUGH_DATA).isPresent();
+    private static int[] rising(Tally degrees) {
+        return IntStream.range(0, degrees.distinct())
+                .flatMap(i -> IntStream.generate(() -> (int) degrees.value(i)).limit(degrees.count(i)))
+                .toArray();
     }
 
     /** The degrees of the half graph, rising: what the rule of the assignment builds. */
@@ -141,7 +77,7 @@ record DegreeFit(
 
     /** The largest difference between the share of peers that have a degree or more, and the share that a law predicts. */
     double distanceFrom(DegreeLaw law) {
-        Tally tally = tally();
+        Tally tally = fits.tally();
         double largest = 0;
         long reaching = tally.n();
         for (int i = 0; i < tally.distinct(); i++) {

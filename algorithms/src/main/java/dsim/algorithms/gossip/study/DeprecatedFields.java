@@ -9,6 +9,7 @@ import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ final class DeprecatedFields {
                         verdicts(fits),
                         "warnings",
                         fits.stream()
-                                .filter(fit -> !fit.isLargeEnough())
+                                .filter(fit -> !fit.fits().isLargeEnough())
                                 .map(fit -> fit.theory().title() + ": not enough data at N = " + fit.n())
                                 .toList(),
                         "overlays",
@@ -62,7 +63,7 @@ final class DeprecatedFields {
 
     private static boolean hasPowerLaw(Collection<DegreeFit> fits) {
         return fits.stream()
-                .flatMap(fit -> fit.study().stream())
+                .flatMap(fit -> fit.fits().pooled().stream())
                 .anyMatch(study -> study.finding() == PowerLawStudy.Finding.POWER_LAW);
     }
 
@@ -72,7 +73,7 @@ final class DeprecatedFields {
 
     private static ImmutableMap<String, ?> overlay(DegreeFit fit) {
         Map<Integer, Integer> peersByDegree = new LinkedHashMap<>();
-        fit.degrees().forEach(degree -> peersByDegree.merge(degree, 1, Integer::sum));
+        Arrays.stream(fit.degrees()).forEach(degree -> peersByDegree.merge(degree, 1, Integer::sum));
         return ImmutableMap.of(
                 "degrees",
                 peersByDegree,
@@ -81,7 +82,7 @@ final class DeprecatedFields {
                 "theory",
                 fit.theory().words(),
                 "fit",
-                fit.study().map(DeprecatedFields::fit));
+                fit.fits().pooled().map(DeprecatedFields::fit));
     }
 
     private static ImmutableMap<String, ?> fit(PowerLawStudy study) {

@@ -102,7 +102,9 @@ final class LiveOverlay implements LiveObserver {
         Tally tally =
                 Tally.of(degrees.values().stream().mapToInt(Integer::intValue).toArray());
         long unlinked = degrees.values().stream().filter(degree -> degree == 0).count();
-        Optional<PowerLawStudy> study = DegreeFit.study(tally, PowerLawStudy.Plan.discrete(samples, Seed.of(1)));
+        Optional<PowerLawStudy> study = Optional.of(tally)
+                .filter(OverlayFits::isFitted)
+                .map(all -> PowerLawStudy.of(all, PowerLawStudy.Plan.discrete(samples, Seed.of(1))));
         Facts facts = new Facts("", "", facts(study, tally));
         Document report = new Document(
                 "Degrees of a live gossip network",

@@ -1,40 +1,51 @@
 package dsim.algorithms.gossip.study;
 
 import dsim.document.Numbers;
+import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Summary;
 import dsim.reports.stats.Tally;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The median of the discrete fits of single overlays. It settles with more seeds, unlike one fit of all their degrees together: with many
  * small overlays, that fit moves x<sub>min</sub> into the cut-off near N, and its α grows.
  *
  * @param spread the median absolute deviation: half of the fits lie within it, and it never reaches below the smallest fit. Empty for a single overlay
+ * @param degrees the degrees of the <i>median overlay</i>, whose α is the median. Of two middle overlays, it is the lower
+ * @param study the fit of the median overlay, with its test unless its tail is too short
  */
-record MedianAlpha(double median, Optional<Double> spread) {
-
+record MedianAlpha(double median, Optional<Double> spread, Tally degrees, PowerLawStudy study) {
     /** A smaller overlay has only a handful of possible degrees, so its α hardly depends on the rule. */
     static final int PEERS_MIN = 10;
 
-    /** Fits each overlay. Empty if the overlays are too small, or if most of them allow no fit. */
-    static Optional<MedianAlpha> of(List<Tally> overlays) {
-        double[] alphas = overlays.stream()
-                .filter(degrees -> degrees.n() >= PEERS_MIN && DegreeFit.isFitted(degrees))
-                .mapToDouble(degrees -> PowerLawFit.of(Scale.DISCRETE, degrees).alpha())
-                .toArray();
-        if (2 * alphas.length <= overlays.size()) {
+    private record Fitted(Tally degrees, double alpha) {}
+
+    /** Fits each overlay, and tests the median overlay. Empty if the overlays are too small, or if most of them allow no fit. */
+    static Optional<MedianAlpha> of(List<Tally> overlays, Function<Tally, PowerLawStudy> test) {
+        List<Fitted> rising = overlays.stream()
+                .filter(degrees -> degrees.n() >= PEERS_MIN && OverlayFits.isFitted(degrees))
+                .map(degrees -> new Fitted(
+                        degrees, PowerLawFit.of(Scale.DISCRETE, degrees).alpha()))
+                .sorted(Comparator.comparingDouble(Fitted::alpha))
+                .toList();
+        if (2 * rising.size() <= overlays.size()) {
             return Optional.empty();
         }
-        double median = Summary.of(alphas).median();
-        double spread = Summary.of(Arrays.stream(alphas)
-                        .map(alpha -> Math.abs(alpha - median))
+        double median =
+                Summary.of(rising.stream().mapToDouble(Fitted::alpha).toArray()).median();
+        double spread = Summary.of(rising.stream()
+                        .mapToDouble(fit -> Math.abs(fit.alpha() - median))
                         .toArray())
                 .median();
-        return Optional.of(new MedianAlpha(median, alphas.length > 1 ? Optional.of(spread) : Optional.empty()));
+        Tally middle = rising.get((rising.size() - 1) / 2).degrees();
+        return Optional.of(new MedianAlpha(
+                median, rising.size() > 1 ? Optional.of(spread) : Optional.empty(), middle, test.apply(middle)));
     }
 
     double low() {
@@ -43,6 +54,11 @@ record MedianAlpha(double median, Optional<Double> spread) {
 
     double high() {
         return median + spread.orElse(0.0);
+    }
+
+    /** The test of the median overlay; empty if it was skipped, or if the tail is too short for it to mean anything. */
+    Optional<Bootstrap> test() {
+        return study.bootstrap().filter(any -> study.finding() != PowerLawStudy.Finding.NOT_ENOUGH_DATA);
     }
 
     /** Such as {@code 2.52 ± 0.31}. */

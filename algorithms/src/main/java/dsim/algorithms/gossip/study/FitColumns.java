@@ -1,0 +1,114 @@
+package dsim.algorithms.gossip.study;
+
+import com.google.common.math.Stats;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.reports.stats.Interval;
+import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Scale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The columns that describe all fits of some overlays, for the details and the data files.
+ *
+ * @param <R> a row of the table
+ */
+record FitColumns<R>(Function<R, QuotedAlpha> quoted) {
+
+    /** Adds the pooled fit and its tests, for people. */
+    Table.Columns<R> pooled(Table.Columns<R> table) {
+        return table.numbers("", "pooled α", row -> exponent(fits(row)))
+                .numbers("", "x_min", number(study -> study.fit().xMin(), 0))
+                .numbers("", "n_tail", number(study -> study.fit().tail(), 0))
+                .numbers("", "D", number(study -> study.fit().distance(), 3))
+                .numbers("", "p", number(FitColumns::p, 2))
+                .numbers(
+                        "", "LR exp", number(study -> study.tail().exponential().z(), 1))
+                .numbers("", "LR ln", number(study -> study.tail().logNormal().z(), 1));
+    }
+
+    /** Adds the fields of JSON and CSV. */
+    Table.Columns<R> data(Table.Columns<R> table) {
+        return table.numbers("alpha", "alpha", number(study -> study.fit().alpha(), 4))
+                .numbers("alphaLow", "alpha low", number(FitColumns::low, 4))
+                .numbers("alphaHigh", "alpha high", number(FitColumns::high, 4))
+                .numbers("xmin", "xmin", number(study -> study.fit().xMin(), 0))
+                .numbers("ntail", "ntail", number(study -> study.fit().tail(), 0))
+                .numbers("D", "D", number(study -> study.fit().distance(), 4))
+                .numbers("p", "p", number(FitColumns::p, 4))
+                .numbers(
+                        "lrExponential",
+                        "lr exponential z",
+                        number(study -> study.tail().exponential().z(), 4))
+                .numbers(
+                        "lrLognormal",
+                        "lr lognormal z",
+                        number(study -> study.tail().logNormal().z(), 4))
+                .numbers(
+                        "alphaFromLeastDegree",
+                        "alpha from the least degree",
+                        number(study -> study.whole().law().alpha(), 4))
+                .words(
+                        "verdict",
+                        "verdict",
+                        row -> fits(row).pooled().map(PowerLawStudy::verdict).orElse("all degrees are equal"))
+                .numbers("alphaUsual", "usual alpha", row -> usualMean(fits(row), Scale.CONTINUOUS))
+                .numbers("alphaUsualDeviation", "usual alpha deviation", row -> usualDeviation(fits(row)))
+                .numbers("alphaUsualDiscrete", "usual discrete alpha", row -> usualMean(fits(row), Scale.DISCRETE))
+                .numbers(
+                        "alphaMedian",
+                        "median alpha",
+                        row -> fits(row).alpha().map(alpha -> Value.of(alpha.median(), 4)))
+                .numbers(
+                        "alphaSpread",
+                        "alpha spread",
+                        row -> fits(row).alpha().flatMap(MedianAlpha::spread).map(half -> Value.of(half, 4)))
+                .numbers(
+                        "pMedian",
+                        "p of the median overlay",
+                        row -> quoted.apply(row).test().map(test -> Value.of(test.p(), 4)))
+                .numbers(
+                        "alphaTheory",
+                        "alpha of theory",
+                        row -> Value.of(quoted.apply(row).theory().orElse(Double.NaN), 4));
+    }
+
+    private OverlayFits fits(R row) {
+        return quoted.apply(row).fits();
+    }
+
+    private Function<R, Optional<Value>> number(ToDoubleFunction<PowerLawStudy> number, int decimals) {
+        return row -> fits(row).pooled().map(study -> Value.of(number.applyAsDouble(study), decimals));
+    }
+
+    private static Value exponent(OverlayFits fit) {
+        PowerLawStudy study = fit.pooled().orElseThrow();
+        return study.interval().isPresent()
+                ? new Value.Estimate(study.fit().alpha(), low(study), high(study))
+                : Value.of(study.fit().alpha(), 2);
+    }
+
+    private static Value usualMean(OverlayFits fit, Scale scale) {
+        Stats alphas = fit.usualAlphas(scale);
+        return alphas.count() > 0 ? Value.of(alphas.mean(), 4) : Value.NONE;
+    }
+
+    private static Value usualDeviation(OverlayFits fit) {
+        Stats alphas = fit.usualAlphas(Scale.CONTINUOUS);
+        return alphas.count() > 1 ? Value.of(alphas.sampleStandardDeviation(), 4) : Value.NONE;
+    }
+
+    static double low(PowerLawStudy study) {
+        return study.interval().map(Interval::low).orElse(Double.NaN);
+    }
+
+    static double high(PowerLawStudy study) {
+        return study.interval().map(Interval::high).orElse(Double.NaN);
+    }
+
+    private static double p(PowerLawStudy study) {
+        return study.bootstrap().map(test -> test.p()).orElse(Double.NaN);
+    }
+}

@@ -1,0 +1,90 @@
+package dsim.algorithms.gossip.study;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.algorithms.gossip.lab.LabPeer;
+import dsim.algorithms.gossip.protocol.Attachment;
+import dsim.algorithms.gossip.protocol.PeerConfig;
+import dsim.document.Answer;
+import dsim.document.Document;
+import dsim.document.Section;
+import dsim.document.Status;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.reports.graphfile.GraphSource.Graphs;
+import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.wording.Fold;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** {@code measure alpha RUN|FILE}: the α of the user's own overlay, in the form of the study's answer. */
+final class OwnOverlay {
+    /** Under a power law, most peers share a few low degrees. With this many different degrees per peer, hardly any do. */
+    private static final double EVEN_SHARE = 2 / 3.0;
+
+    private static final FitColumns<QuotedAlpha> COLUMNS = new FitColumns<>(row -> row);
+
+    private OwnOverlay() {}
+
+    /** Reports on the overlays of one or several sizes, the smallest first. */
+    static Document report(List<Graphs> bySize, PowerLawStudy.Plan plan, boolean isTextOnly) {
+        List<QuotedAlpha> rows =
+                bySize.stream().map(graphs -> quoted(graphs, plan, isTextOnly)).toList();
+        QuotedAlpha largest = rows.get(rows.size() - 1);
+        ImmutableList<String> sentences = Stream.concat(
+                        Stream.of(AlphaAnswer.sentence("This network", largest)),
+                        bySize.stream().flatMap(graphs -> graphs.remarks().stream()))
+                .distinct()
+                .collect(toImmutableList());
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        sections.add(
+                new Answer(sentences, ImmutableList.of(AlphaTable.of(rows, "overlay", Fold.NEVER))).leadingWith(1));
+        DegreeChart.of(largest).ifPresent(sections::add);
+        sections.add(AlphaTable.of(rows, "overlay", ""), Fold.MARK, otherFits(rows));
+        return new Document(
+                "Exponent of the overlay of " + largest.name(),
+                Status.NONE,
+                "",
+                sections.build(),
+                Optional.of(data(rows)),
+                ImmutableList.of());
+    }
+
+    private static QuotedAlpha quoted(Graphs graphs, PowerLawStudy.Plan plan, boolean isTextOnly) {
+        boolean isEven = graphs.degrees().stream()
+                .allMatch(degrees ->
+                        degrees.n() >= MedianAlpha.PEERS_MIN && degrees.distinct() > EVEN_SHARE * degrees.n());
+        OverlayFits fits = OverlayFits.of(
+                graphs.degrees(), isEven ? OverlayFits.Shape.EVEN : OverlayFits.Shape.OPEN, plan, isTextOnly);
+        return new QuotedAlpha(graphs.name(), fits, fits.alpha().isEmpty(), theory(graphs.configs()));
+    }
+
+    /** The exponent of theory, if all of dsim's peers in the run choose their neighbours by the same rule. */
+    private static OptionalDouble theory(List<Record> configs) {
+        Set<Attachment> rules = new LinkedHashSet<>();
+        Iterables.filter(configs, PeerConfig.class).forEach(peer -> rules.add(peer.attachment()));
+        Iterables.filter(configs, LabPeer.Config.class).forEach(peer -> rules.add(peer.attachment()));
+        return rules.size() == 1 ? new AttachmentTheory(rules.iterator().next()).exponent() : OptionalDouble.empty();
+    }
+
+    private static Table otherFits(List<QuotedAlpha> rows) {
+        return COLUMNS.pooled(Table.of("", "The usual fit, and the discrete fit of all overlays pooled", rows)
+                        .numbers("", "N", row -> row.fits().peers())
+                        .numbers("", "usual α", row -> row.fits().usualAlpha().map(alpha -> Value.of(alpha, 2))))
+                .build();
+    }
+
+    private static Table data(List<QuotedAlpha> rows) {
+        return COLUMNS.data(Table.of("overlays", "Overlays", rows)
+                        .numbers("peers", "N", row -> row.fits().peers())
+                        .numbers("overlays", "overlays", row -> row.fits().overlays())
+                        .numbers("edges", "edges", row -> row.fits().edges()))
+                .build();
+    }
+}

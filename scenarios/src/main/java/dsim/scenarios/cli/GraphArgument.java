@@ -1,0 +1,194 @@
+package dsim.scenarios.cli;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Streams;
+import dsim.algorithm.Trials;
+import dsim.document.Answer;
+import dsim.document.Status;
+import dsim.reports.graph.DiagramGraphs;
+import dsim.reports.graphfile.GraphSource.Graphs;
+import dsim.reports.stats.Tally;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ChangeOptions;
+import dsim.scenarios.cli.option.ChangedScenario;
+import dsim.scenarios.cli.option.SampleOptions;
+import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.record.NamedRun;
+import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.cli.record.RecordingReplay;
+import dsim.scenarios.cli.record.SavedRuns;
+import dsim.scenarios.model.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+import org.jgrapht.Graph;
+import org.jgrapht.GraphTests;
+import org.jgrapht.graph.DefaultEdge;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The run or file whose graph a study measures instead of its own graphs. */
+final class GraphArgument {
+    /** The options of a study that still mean something beside the argument. The other options describe the study's own graphs. */
+    private static final ImmutableSet<String> COMPATIBLE = ImmutableSet.of("--sizes", "--seeds", "--bootstrap");
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "RUN|FILE",
+            description = "Measures your own overlay: a saved run, a scenario, or a file with a graph or its degrees.")
+    private Optional<String> name = Optional.empty();
+
+    @Mixin
+    private SampleOptions file = new SampleOptions();
+
+    @Mixin
+    private SetOption set = new SetOption();
+
+    @Mixin
+    private ProgramConsent consent = new ProgramConsent();
+
+    private static final class RunOptions {
+        @Mixin
+        private ChangeOptions changes = new ChangeOptions();
+    }
+
+    /** The overlay at the end of one run. */
+    private record Overlay(Scenario scenario, Tally degrees, boolean isConnected, boolean hasFailed) {}
+
+    boolean isGiven() {
+        return name.isPresent();
+    }
+
+    /** The part of the command line that names the graph. */
+    ImmutableList<String> words() {
+        return Streams.concat(name.stream(), file.arguments().stream(), settings(), consent.arguments().stream())
+                .collect(toImmutableList());
+    }
+
+    private Stream<String> settings() {
+        return set.values().stream().flatMap(each -> Stream.of("--set", each));
+    }
+
+    /**
+     * Refuses options that would be ignored.
+     *
+     * @param ofStudy the words that set the study's own options
+     */
+    void check(List<String> ofStudy) {
+        List<String> ignored = ofStudy.stream()
+                .filter(word -> word.startsWith("--") && !COMPATIBLE.contains(word))
+                .toList();
+        if (name.isEmpty() && !words().isEmpty()) {
+            throw new UsageException(words().get(0) + " needs a run or a file to measure");
+        } else if (name.isPresent() && !ignored.isEmpty()) {
+            throw new UsageException("'" + name.get() + "' brings its own overlay, so leave out "
+                    + String.join(" and ", ignored) + ". Use --set to change a scenario");
+        }
+    }
+
+    /** See {@link dsim.reports.graphfile.GraphSource#graphs}. */
+    ImmutableList<Graphs> read(
+            Console console, Trials trials, Interruption interruption, List<Integer> sizes, List<Long> seeds) {
+        String given = name.orElseThrow();
+        if (isDataFile(console, given)) {
+            if (!sizes.isEmpty() || !seeds.isEmpty() || !set.values().isEmpty()) {
+                throw new UsageException("'" + given
+                        + "' is one fixed graph: --sizes, --seeds and --set need a scenario or a saved run");
+            }
+            SampleOptions.Sample sample = file.read(console, given, /* areWhole= */ true);
+            return ImmutableList.of(new Graphs(
+                    shortName(),
+                    ImmutableList.of(sample.tally()),
+                    ImmutableList.of(),
+                    ImmutableList.of("dsim has read " + sample.summary() + ".")));
+        }
+        ScenarioSource source = SavedRuns.source(console, consent);
+        ImmutableList.Builder<Graphs> bySize = ImmutableList.builder();
+        for (Optional<String> size : eachOrDefault(sizes)) {
+            ChangedScenario changed = changes(size).of(console, source, given);
+            ImmutableList<NamedRun> runs = eachOrDefault(seeds).stream()
+                    .map(seed -> NamedRun.of(console, source, given, changed.overrides(seed), consent))
+                    .collect(toImmutableList());
+            bySize.add(graphs(trials.run(runs, run -> overlay(console, run, interruption))));
+        }
+        return bySize.build();
+    }
+
+    /** The changes that {@code run} would make with the same {@code --set}, and with the size as {@code --nodes}. */
+    private ChangeOptions changes(Optional<String> size) {
+        String[] words = Stream.concat(settings(), size.stream().flatMap(n -> Stream.of("--nodes", n)))
+                .toArray(String[]::new);
+        return CommandLine.populateCommand(new RunOptions(), words).changes;
+    }
+
+    private boolean isDataFile(Console console, String given) {
+        Path path = console.directory().resolve(given);
+        boolean isRun = given.matches(".*(\\.ya?ml|run\\.json)")
+                || Files.isDirectory(path)
+                || RecordingReplay.isRecording(path);
+        return !file.arguments().isEmpty()
+                || !isRun && (given.equals("-") || given.contains(".") || Files.exists(path));
+    }
+
+    private static List<Optional<String>> eachOrDefault(List<? extends Number> values) {
+        return values.isEmpty()
+                ? List.of(Optional.empty())
+                : values.stream().map(value -> Optional.of(value.toString())).toList();
+    }
+
+    private static Overlay overlay(Console console, NamedRun run, Interruption interruption) {
+        try {
+            NamedRun.Execution execution = run.run(interruption);
+            if (interruption.isWanted()) {
+                throw new CancellationException();
+            }
+            execution.divergence().ifPresent(stored -> console.report(stored.warning(run.name())));
+            Graph<String, DefaultEdge> graph = DiagramGraphs.aliveIn(
+                            execution.result().sections())
+                    .orElseThrow(() -> new UsageException("'" + run.name()
+                            + "' has no overlay. It needs gossip peers, or programs with a watch rule for 'link'"));
+            return new Overlay(
+                    execution.result().scenario(),
+                    Tally.of(
+                            graph.vertexSet().stream().mapToInt(graph::degreeOf).toArray()),
+                    GraphTests.isConnected(graph),
+                    execution.result().outcome() == Status.FAIL);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Graphs graphs(List<Overlay> overlays) {
+        return new Graphs(
+                shortName(),
+                overlays.stream().map(Overlay::degrees).collect(toImmutableList()),
+                overlays.get(0).scenario().groups().stream()
+                        .<Record>map(group -> group.program().config())
+                        .collect(toImmutableList()),
+                Answer.of(
+                                "The overlay consists of the peers that are running when the run ends.",
+                                overlays.stream().allMatch(Overlay::isConnected)
+                                        ? ""
+                                        : "Some peers have no link, or the overlay falls apart, so α does not describe one network.",
+                                overlays.stream().anyMatch(Overlay::hasFailed)
+                                        ? "A run has failed, so its overlay may be incomplete; 'dsim run' shows why."
+                                        : "")
+                        .sentences());
+    }
+
+    private String shortName() {
+        return String.valueOf(Path.of(name.orElseThrow()).getFileName());
+    }
+}

@@ -1,0 +1,163 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.document.Numbers;
+import dsim.reports.stats.Degrees;
+import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.Scale;
+import dsim.reports.stats.Summary;
+import dsim.reports.stats.Tally;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** The terminal, the page and the charts give each overlay one α, wherever the overlay comes from. */
+class OneAlphaTest {
+    private static final String PREFERENTIAL = "measure alpha --rules preferential --attractiveness 0 --sizes 1001";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1..5", "1..4"})
+    void showsOneValueForEachOverlay(String seeds) throws IOException {
+        String terminal = run(
+                "measure alpha --rules top-half,preferential --attractiveness 0 --sizes 1001 --brief --html a.html --seeds "
+                        + seeds);
+
+        String page = Files.readString(directory.resolve("a.html"));
+        JsonNode overlays =
+                new ObjectMapper().readTree(directory.resolve("a.json")).get("overlays");
+        String topHalf = Numbers.fixed(overlays.at("/0/alphaUsual").asDouble(), 2);
+        String preferential = Numbers.fixed(overlays.at("/1/alphaMedian").asDouble(), 2);
+        assertEquals(Set.of(topHalf, preferential), found("([1-9]\\d*\\.\\d\\d)", terminal));
+        assertEquals(Set.of(topHalf, preferential), found("α\\h=\\h(\\d+\\.\\d\\d)", page));
+        assertEquals(Set.of(preferential), found(">fit[^<]*α = (\\d+\\.\\d\\d)", page));
+        assertEquals(
+                Set.of(Numbers.fixed(overlays.at("/1/pMedian").asDouble(), 2)),
+                found("\\(p\\h=\\h([\\d.]+)", terminal + page));
+        assertEquals(3, overlays.at("/1/alphaTheory").asDouble());
+    }
+
+    @Test
+    void testsTheOverlayWhoseAlphaItQuotes() throws IOException {
+        JsonNode study = json(PREFERENTIAL + " --seeds 1..3").at("/overlays/0");
+        JsonNode median = IntStream.rangeClosed(1, 3)
+                .mapToObj(seed -> json(PREFERENTIAL + " --bootstrap 0 --seeds " + seed + ".." + seed)
+                        .at("/overlays/0"))
+                .sorted(Comparator.comparingDouble(
+                        overlay -> overlay.get("alpha").asDouble()))
+                .toList()
+                .get(1);
+        Files.write(
+                directory.resolve("degrees.txt"),
+                median.get("degrees")
+                        .propertyStream()
+                        .map(each -> each.getKey() + " " + each.getValue())
+                        .toList());
+
+        JsonNode alone = json("measure powerlaw degrees.txt --counts --bootstrap 100");
+
+        assertEquals(alone.get("alpha").asDouble(), study.get("alphaMedian").asDouble(), 1e-4);
+        assertEquals(alone.get("p").asDouble(), study.get("pMedian").asDouble());
+    }
+
+    /** The answer blames the size of the network, so independent draws from theory's own distribution must miss the exponent alike. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void missesTheoryAsFarAsSamplesOfTheExactDistribution(int attractiveness) {
+        double[] survival = IntStream.rangeClosed(1, 1000)
+                .mapToDouble(Degrees.preferential(2, attractiveness)::survival)
+                .toArray();
+        Random random = new Random(1);
+        double ofSamples = Summary.of(Stream.generate(() -> random.doubles(1001)
+                                .map(u -> Arrays.stream(survival)
+                                        .takeWhile(share -> share > u)
+                                        .count())
+                                .toArray())
+                        .limit(61)
+                        .mapToDouble(degrees -> PowerLawFit.of(Scale.DISCRETE, Tally.of(degrees))
+                                .alpha())
+                        .toArray())
+                .median();
+
+        JsonNode grown =
+                json("measure alpha --rules preferential --sizes 1001 --seeds 1..61 --bootstrap 0 --attractiveness "
+                                + attractiveness)
+                        .at("/overlays/0");
+
+        double miss = grown.get("alphaTheory").asDouble() - ofSamples;
+        assertEquals(ofSamples, grown.get("alphaMedian").asDouble(), miss / 5);
+    }
+
+    @Test
+    void measuresARecordItsScenarioAndItsGraphAlike() {
+        run("run gossip-classroom --out saved");
+        run("export saved --format overlay --out overlay.graphml");
+        JsonNode expected = json("measure powerlaw overlay.graphml --bootstrap 0");
+
+        for (String source : List.of("saved", "gossip-classroom", "overlay.graphml")) {
+            JsonNode overlay = json("measure alpha --bootstrap 0 " + source).at("/overlays/0");
+            assertEquals(expected.get("n"), overlay.get("peers"), source);
+            assertEquals(expected.get("alpha").asDouble(), overlay.get("alpha").asDouble(), 1e-4, source);
+        }
+    }
+
+    @Test
+    void sweepsTheSameAlphaForEachSize() {
+        JsonNode points = json("sweep gossip-lab --nodes 5,7 --seeds 1..2").get("points");
+        JsonNode overlays = json("measure alpha gossip-lab --sizes 5,7 --seeds 1..2 --bootstrap 0")
+                .get("overlays");
+
+        for (int i = 0; i < 2; i++) {
+            assertEquals(
+                    overlays.get(i).get("alphaUsual").asDouble(),
+                    points.get(i).get("overlay.alpha").get("mean").asDouble(),
+                    1e-3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"bully-leader-crash", "gossip-lab --links 3", "--edges", "missing.csv", "graph.csv --seeds 1..3"
+            })
+    void refusesWhatItCannotMeasure(String arguments) {
+        Shell.in(directory).run(("measure alpha " + arguments).split(" ", -1)).assertSays(ExitCode.USAGE);
+    }
+
+    private static Set<String> found(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    private JsonNode json(String command) {
+        return new ObjectMapper().readTree(run(command + " --json"));
+    }
+
+    private String run(String command) {
+        Shell.Said said = Shell.in(directory).run(command.split(" ", -1));
+        said.assertSays(ExitCode.OK);
+        return said.out();
+    }
+}
