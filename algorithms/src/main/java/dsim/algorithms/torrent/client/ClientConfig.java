@@ -16,7 +16,18 @@ record ClientConfig(
         @Param(value = "all trackers in tiers, each with blanks between its URLs", absent = "none", hidden = true)
         Optional<ImmutableList<TrackerTier>> trackers,
 
+        @Param(
+                value = "whether it calls listed peers between the answers of those trackers",
+                byDefault = "true",
+                hidden = true)
+        boolean redial,
+
         PeerConfig peer) {
+
+    /** A simulated tracker is asked every few seconds, so only the lists of a torrent file's trackers are worth keeping. */
+    boolean keepsLists() {
+        return redial && trackers.isPresent();
+    }
 
     /** The tiers, unless the peer is given a tracker that differs from its torrent's tracker. */
     ImmutableList<TrackerTier> tiers() {

@@ -27,9 +27,11 @@ public final class TorrentClient {
                                 group.config().peer(),
                                 group.config().torrent().torrent(),
                                 group.config().tiers(),
+                                group.config().keepsLists(),
                                 context))
                 .summary("BitTorrent peer that exchanges files on disk with other clients")
                 .example("nodes: {tracker: {run: torrent-tracker}, p: {run: torrent-client, count: 2}}")
+                .revision(2, "a download replaces dead peers from the tracker's list, and calls lost peers again")
                 .storage(config -> new MemoryStorage(config.torrent().torrent(), false))
                 .transport(config -> new TorrentTransport(config.torrent().tracker()))
                 .deadlines(any -> DEADLINES)

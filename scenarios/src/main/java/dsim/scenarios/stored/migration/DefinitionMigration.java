@@ -34,7 +34,8 @@ public final class DefinitionMigration {
             new EarlierBehaviour("berkeley-master", 2, "count-once: false"),
             new EarlierBehaviour("berkeley-slave", 2, "connect-first: false"),
             new EarlierBehaviour("chord", 6, "recover: false"),
-            new EarlierBehaviour("cristian", 5, "connect-first: false"));
+            new EarlierBehaviour("cristian", 5, "connect-first: false"),
+            new EarlierBehaviour("torrent-client", 2, "redial: false"));
 
     /** The revision of each election in which any difference between the starts made a node late. Before it, no node was late. */
     private static final ImmutableMap<String, Integer> LATE_AT_ONCE =
