@@ -20,10 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Warns if other programs seem to let the opposite identity win. No message names the order, and many dialects do not even name the
  * sender. So this class looks for the symptoms, which depend on a member's rank in the group.
+ *
+ * <p>A member that cannot read our announcement has one of these symptoms too. But it sends its ELECTION upwards, which shows its order.
  */
 final class OrderConflicts implements AdvisingObserver {
 
@@ -42,6 +45,9 @@ final class OrderConflicts implements AdvisingObserver {
         if (event.subject() instanceof Joined joined) {
             members.computeIfAbsent(event.node(), node -> new Symptoms(node.host(), joined.self(), joined.order()));
         }
+        if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof GroupMessage.Election) {
+            Optional.ofNullable(members.get(event.peer())).ifPresent(receiver -> receiver.foreignElections--);
+        }
         Symptoms member = members.get(event.node());
         if (member != null && event.kind() == TraceEvent.Kind.DELIVER) {
             member.onMessage(event.peer(), event.subject());
@@ -57,8 +63,10 @@ final class OrderConflicts implements AdvisingObserver {
 
     @Override
     public ImmutableList<String> warnings() {
-        return members.values().stream()
-                .flatMap(member -> member.warning().stream())
+        return Stream.concat(
+                        members.values().stream().map(Symptoms::unreadAnnouncement),
+                        members.values().stream().map(Symptoms::warning))
+                .flatMap(Optional::stream)
                 .limit(1)
                 .collect(ImmutableList.toImmutableList());
     }
@@ -77,7 +85,18 @@ final class OrderConflicts implements AdvisingObserver {
         /** The number of elections in a row that followed such an announcement. */
         private int contests;
 
+        /** The lower member that has last announced itself, if the announcement names it. */
+        private Optional<ProcessId> rival = Optional.empty();
+
+        /** The number of received ELECTIONs, less those that members of this run have sent. */
+        private int foreignElections;
+
+        /** The members that have named themselves in an ELECTION. */
+        private final Set<ProcessId> askers = new HashSet<>();
+
+        private boolean isAskedAnonymously;
         private boolean isAskedFromAbove;
+        private boolean hasHeardHigher;
         private boolean hasWaitedInVain;
         private boolean isLeaderGuessed;
         private boolean isElecting;
@@ -109,14 +128,21 @@ final class OrderConflicts implements AdvisingObserver {
         void onMessage(Address from, Object message) {
             if (message instanceof GroupMessage.Coordinator announcement) {
                 isContested |= announcement.leader().map(this::isBelow).orElse(leads);
+                rival = announcement.leader().filter(this::isBelow);
                 isLeaderGuessed = announcement.leader().isEmpty();
             } else if (message instanceof GroupMessage.Election election) {
+                foreignElections++;
+                isAskedAnonymously |= election.from().isEmpty();
+                election.from()
+                        .filter(any -> askers.size() < KnownMembers.MAX_MEMBERS)
+                        .ifPresent(askers::add);
                 isAskedBack |= isElecting;
                 isAskedFromAbove |= election.from()
                         .map(sender -> order.isAbove(sender, self))
                         .orElseGet(() -> !listed.has(this::isBelow));
             } else if (message instanceof GroupMessage.Ok && isElecting) {
                 answerers.add(from);
+                hasHeardHigher = true;
             } else if (message instanceof GroupMessage.ProbeAnswer) {
                 isLeaderDoubted = false;
                 unansweredProbes.clear();
@@ -158,6 +184,28 @@ final class OrderConflicts implements AdvisingObserver {
         private void countContest() {
             contests = isContested ? contests + 1 : 0;
             isContested = false;
+        }
+
+        /** An ELECTION without a sender comes from below if no higher member answers. */
+        private boolean isAskedByRival() {
+            if (isAskedAnonymously) {
+                return foreignElections > 0 && !hasHeardHigher;
+            }
+            return foreignElections > 0
+                    && rival.map(askers::contains)
+                            .orElseGet(() -> askers.stream().anyMatch(this::isBelow));
+        }
+
+        Optional<String> unreadAnnouncement() {
+            if (contests < CONTESTS_MIN || !isAskedByRival()) {
+                return Optional.empty();
+            }
+            boolean isOnlyPartner = listed.identities().size() <= members.size() + 1;
+            return Optional.of("The group disagrees: a member that should lose to " + name + " keeps announcing itself."
+                    + " An ELECTION from below shows the same order, so that member probably cannot read the announcement of "
+                    + name
+                    + ". Look at its output, and try another --dialect."
+                    + (isOnlyPartner ? "" : " Also check that all other members use the same --order."));
         }
 
         Optional<String> warning() {
