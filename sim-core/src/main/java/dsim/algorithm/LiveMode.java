@@ -76,6 +76,9 @@ public final class LiveMode<C extends Record, M, O extends Record> {
      */
     public record SectionFile(String option, String section, String doc) {}
 
+    /** Internal: a dialect, and the port that is reserved for it. */
+    public record DialectPort(String dialect, int port) {}
+
     /** A report made from a file, without a run. */
     @FunctionalInterface
     public interface FileReport<O> {
@@ -148,6 +151,11 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.addressLists.buildOrThrow();
     }
 
+    /** Internal: see {@link Builder#dialectPort}. */
+    public Optional<DialectPort> dialectPort() {
+        return parts.dialectPort;
+    }
+
     public boolean isIpv4Only() {
         return parts.isIpv4Only;
     }
@@ -205,6 +213,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         private final ImmutableMap.Builder<String, String> defaults = ImmutableMap.builder();
         private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
                 ImmutableMap.builder();
+        private Optional<DialectPort> dialectPort = Optional.empty();
         private boolean isIpv4Only;
         private boolean isAnnouncingAddress;
         private Predicate<C> isSharingHost = config -> false;
@@ -278,6 +287,15 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         /** Replaces each host name in a list by all its addresses before the run, for names that resolve to several peers. */
         public Builder<C, M, O> everyAddress(String parameter, Function<C, ImmutableList<Address>> value) {
             addressLists.put(parameter, value);
+            return this;
+        }
+
+        /**
+         * Internal: ties a value of {@code --dialect} to the server's port. The port selects the dialect, and with the dialect, an address
+         * needs no port.
+         */
+        public Builder<C, M, O> dialectPort(String dialect, int reserved) {
+            dialectPort = Optional.of(new DialectPort(dialect, reserved));
             return this;
         }
 

@@ -104,10 +104,7 @@ public final class Bitcoin implements AlgorithmProvider {
                                         "write-block",
                                         "tampered-block",
                                         "writes the tampered block in hexadecimal digits")
-                                .observer(request -> new FetchReport(
-                                        request.options(),
-                                        request.config().network(),
-                                        request.config().peers().size()))
+                                .observer(request -> new FetchReport(request.options(), request.config()))
                                 .offline(FileReport::of))
                 .build();
     }

@@ -12,6 +12,7 @@ import dsim.algorithms.clocks.ClockObservation.MasterLost;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
 import dsim.algorithms.clocks.ClockObservation.Suspicion;
+import dsim.algorithms.clocks.ClockObservation.TurnedAway;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ final class ClockNarration {
                     (node, discarded) ->
                             node + " discards the clock of " + discarded.from().name() + ": " + discarded.reason())
             .on(NoEstimate.class, (node, none) -> node + " has no estimate: " + none.reason())
+            .on(TurnedAway.class, (node, away) -> node + " stops asking: " + away.reason())
             .on(OffsetSeen.class, (node, seen) -> sees(node, seen.node(), seen.offset()))
             .on(
                     Suspicion.class,

@@ -68,7 +68,23 @@ public sealed interface ClockObservation extends Observation {
     record Discarded(Address from, String reason) implements ClockObservation {}
 
     /** A client has no usable answer and stops trying. */
-    record NoEstimate(Address server, String reason) implements ClockObservation {}
+    record NoEstimate(Address server, String reason) implements ClockObservation {
+
+        private static final String GUESS = ". Does it use the dialect '";
+
+        /** A reason, followed by the client's guess at the server's dialect. */
+        static String withGuess(String reason, String dialect) {
+            return reason + GUESS + dialect + "'?";
+        }
+
+        /** The reason alone, for a report that has seen the server's bytes and need not guess. */
+        String withoutGuess() {
+            return reason.contains(GUESS) ? reason.substring(0, reason.indexOf(GUESS)) : reason;
+        }
+    }
+
+    /** A server has told a client to stop asking, and the client obeys. */
+    record TurnedAway(Address server, String reason) implements ClockObservation {}
 
     /** A node begins to poll the others. */
     record BecameMaster() implements ClockObservation {}

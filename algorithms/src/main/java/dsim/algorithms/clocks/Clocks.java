@@ -49,7 +49,8 @@ public final class Clocks implements AlgorithmProvider {
                 .serve(
                         "clock",
                         "Answers clients with the time of this machine",
-                        mode -> mode.port(config -> CLOCK_PORT)
+                        mode -> mode.port(config -> config.format().isNtp() ? Ntp.PORT : CLOCK_PORT)
+                                .dialectPort("ntp", Ntp.PORT)
                                 .byDefault("unasked-after", "200ms")
                                 .options(LiveClock.Format.class)
                                 .scenario(LiveClock.Format::server)
@@ -85,11 +86,8 @@ public final class Clocks implements AlgorithmProvider {
                         "Compares the clock of this machine with that of a time server",
                         mode -> mode.options(LiveClock.ClientOptions.class)
                                 .scenario(LiveClock.ClientOptions::client)
-                                .observer(request -> new LiveClock(
-                                        Optional.of("no time from "
-                                                + request.config().server()),
-                                        request.config().every().isPresent(),
-                                        Optional.of(request.config().format().zone()))))
+                                .dialectPort("ntp", Ntp.PORT)
+                                .observer(request -> LiveClock.ofClient(request.config())))
                 .build();
     }
 

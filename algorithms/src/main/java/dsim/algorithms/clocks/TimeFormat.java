@@ -12,7 +12,11 @@ public record TimeFormat(
         @Param(value = "time zone of times that are sent as text", byDefault = "UTC")
         Zone zone) {
 
-    private static final Transport<CristianMessage> OWN = RecordTransport.datagram(CristianMessage.class);
+    /** Released programs and recordings have this id. */
+    private static final int PROTOCOL_ID = 0xeb8635f1;
+
+    private static final Transport<CristianMessage> OWN =
+            RecordTransport.datagram(CristianMessage.class).withProtocolId(PROTOCOL_ID);
 
     public enum Dialect {
         /** Numbered requests and answers in datagrams. */
@@ -20,24 +24,34 @@ public record TimeFormat(
         /** The server sends {@code str(datetime.now())} as soon as a client connects. */
         TEXT,
         /** Client and server send {@code str(time.time())}, the client first. */
-        EPOCH
+        EPOCH,
+        /** The datagrams of public time servers. */
+        NTP
     }
 
     /** Whether answers name the request that they belong to. */
     boolean isNumbered() {
-        return dialect == Dialect.OWN;
+        return dialect == Dialect.OWN || isNtp();
+    }
+
+    boolean isNtp() {
+        return dialect == Dialect.NTP;
     }
 
     /** The other dialect of published servers, for a client that gets no answer in this one. */
     Optional<String> alternative() {
         return switch (dialect) {
-            case OWN -> Optional.empty();
+            case OWN, NTP -> Optional.empty();
             case TEXT -> Optional.of("epoch");
             case EPOCH -> Optional.of("text");
         };
     }
 
     Transport<CristianMessage> transport() {
-        return dialect == Dialect.OWN ? OWN : new TimeText(dialect, zone);
+        return switch (dialect) {
+            case OWN -> OWN;
+            case NTP -> new Ntp();
+            case TEXT, EPOCH -> new TimeText(dialect, zone);
+        };
     }
 }

@@ -45,10 +45,12 @@ public final class TimeServer implements Actor<CristianMessage, TimeServer.Timer
 
             TimeFormat format) {
 
+        boolean answersUnasked() {
+            return format.dialect() == TimeFormat.Dialect.EPOCH && unaskedAfter.isPresent();
+        }
+
         Transport<CristianMessage> transport() {
-            return format.dialect() == TimeFormat.Dialect.EPOCH && unaskedAfter.isPresent()
-                    ? new AnyRequest()
-                    : format.transport();
+            return answersUnasked() ? new AnyRequest() : format.transport();
         }
     }
 
@@ -76,7 +78,7 @@ public final class TimeServer implements Actor<CristianMessage, TimeServer.Timer
 
     @Override
     public void onMessage(Address client, CristianMessage message) {
-        if (message.equals(AnyRequest.CONNECTED) && config.unaskedAfter().isPresent()) {
+        if (message.equals(AnyRequest.CONNECTED) && config.answersUnasked()) {
             silent.put(client, context.uptime());
             answerSilent();
         } else if (message instanceof TimeRequest request) {

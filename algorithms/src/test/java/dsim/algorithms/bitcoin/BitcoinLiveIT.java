@@ -72,6 +72,7 @@ class BitcoinLiveIT {
                 wait,
                 10_000,
                 false,
+                false,
                 BitcoinWorld.NO_SUBMISSION);
     }
 

@@ -79,6 +79,7 @@ public final class BitcoinWorld {
                 Duration.ofSeconds(5),
                 10_000,
                 false,
+                false,
                 NO_SUBMISSION);
     }
 

@@ -36,6 +36,14 @@ public interface AdvisingObserver extends LiveObserver {
         return Duration.ZERO;
     }
 
+    /**
+     * The only other dialect that the server could speak, if its answer does not depend on the request. That dialect is advised only if the
+     * server is silent, or if the dialect can read the server's bytes.
+     */
+    default Optional<String> otherDialect() {
+        return Optional.empty();
+    }
+
     /** The addresses at which the other nodes look for the members of the group. The node should listen at one of them. */
     default ImmutableList<Address> listedAddresses() {
         return ImmutableList.of();

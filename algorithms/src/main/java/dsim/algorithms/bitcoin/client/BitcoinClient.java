@@ -27,11 +27,18 @@ import java.util.function.Function;
  * <p>Known limits: every wait has a timeout, so a malicious peer can only delay the client. It can give a false height if
  * it sends no headers, or mines a chain of its own.
  */
-public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
+public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.Timer> {
+
+    /** The timers of the client's parts. */
+    public sealed interface Timer permits ClientTimer, Dialer.NextCall, Dialer.Accepted {}
 
     private final ClientConfig config;
     private final Function<Block, ImmutableList<Variant>> submissions;
-    private final Context<BitcoinMessage, ClientTimer> context;
+    private final Context<BitcoinMessage, Timer> context;
+
+    /** Empty if the client waits for each peer in turn. */
+    private final Optional<Dialer> dialer;
+
     private Optional<PeerConnection> connection = Optional.empty();
     private int attempts;
     private ImmutableList<Variant> offers = ImmutableList.of();
@@ -41,14 +48,18 @@ public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
     private BitcoinClient(
             ClientConfig config,
             Function<Block, ImmutableList<Variant>> submissions,
-            Context<BitcoinMessage, ClientTimer> context) {
+            Context<BitcoinMessage, Timer> context) {
         this.config = config;
         this.submissions = submissions;
         this.context = context;
+        this.dialer = config.sideBySide() && config.peers().size() > 1
+                ? Optional.of(new Dialer(
+                        context, config.peers(), peer -> peer.ifPresentOrElse(this::fetchFrom, this::giveUp)))
+                : Optional.empty();
     }
 
     /** Creates clients that submit what their configuration says. */
-    public static ActorFactory<BitcoinMessage, ClientTimer> factory(ClientConfig config) {
+    public static ActorFactory<BitcoinMessage, Timer> factory(ClientConfig config) {
         return factory(config, block -> config.submission().offers(config.network(), block));
     }
 
@@ -57,7 +68,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
      *
      * @param submissions computes the blocks to submit from the fetched one
      */
-    static ActorFactory<BitcoinMessage, ClientTimer> factory(
+    static ActorFactory<BitcoinMessage, Timer> factory(
             ClientConfig config, Function<Block, ImmutableList<Variant>> submissions) {
         return context -> new BitcoinClient(config, submissions, context);
     }
@@ -73,12 +84,17 @@ public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
     }
 
     @Override
-    public void onTimer(ClientTimer wait) {
-        connection.ifPresent(open -> open.onTimer(wait));
+    public void onTimer(Timer timer) {
+        if (timer instanceof ClientTimer wait) {
+            connection.ifPresent(open -> open.onTimer(wait));
+        } else {
+            dialer.orElseThrow().onTimer(timer);
+        }
     }
 
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
+        dialer.ifPresent(calls -> calls.onDisconnect(peer, why));
         connectionTo(peer).ifPresent(open -> open.onDisconnect(why));
     }
 
@@ -89,17 +105,27 @@ public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
     private PeerConnection connect(Address peer) {
         PeerConnection open = new PeerConnection(context, config.answerWithin(), peer);
         connection = Optional.of(open);
-        context.emit(new ClientObservation.Connecting(peer));
         return open;
     }
 
     private void tryNext() {
-        if (attempts == config.peers().size()) {
-            context.emit(new ClientObservation.AllPeersFailed());
-            context.emit(new ClientObservation.Done());
-            return;
+        if (dialer.isPresent()) {
+            dialer.get().search();
+        } else if (attempts == config.peers().size()) {
+            giveUp();
+        } else {
+            Address peer = config.peers().get(attempts++);
+            context.emit(new ClientObservation.Connecting(peer));
+            fetchFrom(peer);
         }
-        Address peer = config.peers().get(attempts++);
+    }
+
+    private void giveUp() {
+        context.emit(new ClientObservation.AllPeersFailed());
+        context.emit(new ClientObservation.Done());
+    }
+
+    private void fetchFrom(Address peer) {
         PeerConnection open = connect(peer);
         open.open(new FetchBlock(context, config, open, this::onFetched, (failure, sentence) -> {
             context.emit(new ClientObservation.PeerFailed(peer, failure, sentence));
@@ -108,6 +134,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
     }
 
     private void onFetched(Fetched fetched) {
+        dialer.ifPresent(Dialer::close);
         context.emit(fetched);
         try {
             offers = submissions.apply(fetched.block());
@@ -123,6 +150,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, ClientTimer> {
             return;
         }
         Variant offer = offers.get(submitted++);
+        context.emit(new ClientObservation.Connecting(peer));
         PeerConnection open = connect(peer);
         open.open(new SubmitBlock(
                 context,

@@ -44,6 +44,9 @@ public record ClientConfig(
         @Param(value = "whether it goes on fetching earlier blocks when it has all spent outputs", byDefault = "false")
         boolean allBlocks,
 
+        @Param(value = "whether it calls further peers while one is slow to accept", byDefault = "false", hidden = true)
+        boolean sideBySide,
+
         Submission submission) {
 
     /** Student ids select one of so many heights. */

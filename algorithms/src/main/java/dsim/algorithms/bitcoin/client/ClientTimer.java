@@ -1,7 +1,7 @@
 package dsim.algorithms.bitcoin.client;
 
-/** Timers of a client. One is set at a time. */
-public enum ClientTimer {
+/** The timeouts of a connection to a peer. One is set at a time. */
+public enum ClientTimer implements BitcoinClient.Timer {
     HANDSHAKE_TIMEOUT,
     HEADERS_TIMEOUT,
     INVENTORY_TIMEOUT,

@@ -43,7 +43,7 @@ final class FetchBlock implements PeerTask {
     /** Number of blocks that a pruned node keeps at least (BIP 159). */
     private static final int KEPT_BY_PRUNED = 288;
 
-    private final Context<BitcoinMessage, ClientTimer> context;
+    private final Context<BitcoinMessage, BitcoinClient.Timer> context;
     private final ClientConfig config;
     private final PeerConnection connection;
     private final Consumer<Fetched> onFetched;
@@ -65,7 +65,7 @@ final class FetchBlock implements PeerTask {
     private Duration searchBegan = Duration.ZERO;
 
     FetchBlock(
-            Context<BitcoinMessage, ClientTimer> context,
+            Context<BitcoinMessage, BitcoinClient.Timer> context,
             ClientConfig config,
             PeerConnection connection,
             Consumer<Fetched> onFetched,

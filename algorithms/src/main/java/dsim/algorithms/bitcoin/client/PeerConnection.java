@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.Context;
+import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
+import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.InvalidFrame;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.Ping;
@@ -33,7 +35,7 @@ final class PeerConnection {
     private static final ImmutableSet<String> NEEDED =
             ImmutableSet.of("version", "verack", "headers", "inv", "block", "notfound");
 
-    private final Context<BitcoinMessage, ClientTimer> context;
+    private final Context<BitcoinMessage, BitcoinClient.Timer> context;
     private final Duration answerWithin;
     private final Address peer;
     private final long nonce;
@@ -46,7 +48,7 @@ final class PeerConnection {
     private boolean isOpen;
     private boolean isClosed;
 
-    PeerConnection(Context<BitcoinMessage, ClientTimer> context, Duration answerWithin, Address peer) {
+    PeerConnection(Context<BitcoinMessage, BitcoinClient.Timer> context, Duration answerWithin, Address peer) {
         this.context = context;
         this.answerWithin = answerWithin;
         this.peer = peer;
@@ -203,14 +205,12 @@ final class PeerConnection {
         } else if (isOpen) {
             task.orElseThrow().onDisconnect(why);
             return;
-        } else if (context.disconnectCause().isPresent()) {
-            fail(Failure.UNREACHABLE, context.disconnectCause().get().description());
-            return;
         }
         switch (why) {
-            case REFUSED -> fail(Failure.REFUSED, "connection refused");
-            case UNRESOLVED -> fail(Failure.UNRESOLVED, "unknown host name");
-            case TIMED_OUT -> fail(Failure.UNREACHABLE, "the connection attempt timed out");
+            case REFUSED, UNRESOLVED, TIMED_OUT -> {
+                PeerFailed failed = notOpened(peer, why, context.disconnectCause());
+                fail(failed.failure(), failed.sentence());
+            }
             case CLOSED, RESET, MALFORMED ->
                 fail(
                         Failure.DISCONNECTED,
@@ -220,6 +220,19 @@ final class PeerConnection {
                                         : " after its version message")
                                 + rejected());
         }
+    }
+
+    /** The failure of a peer that has not accepted a connection. */
+    static PeerFailed notOpened(Address peer, DisconnectReason why, Optional<DisconnectCause> cause) {
+        if (cause.isPresent()) {
+            return new PeerFailed(peer, Failure.UNREACHABLE, cause.get().description());
+        }
+        return switch (why) {
+            case REFUSED -> new PeerFailed(peer, Failure.REFUSED, "connection refused");
+            case UNRESOLVED -> new PeerFailed(peer, Failure.UNRESOLVED, "unknown host name");
+            case TIMED_OUT -> new PeerFailed(peer, Failure.UNREACHABLE, "the connection attempt timed out");
+            case CLOSED, RESET, MALFORMED -> new PeerFailed(peer, Failure.DISCONNECTED, ended(why));
+        };
     }
 
     private String rejected() {

@@ -43,7 +43,7 @@ final class SubmitBlock implements PeerTask {
      */
     private static final int SETTLING_PART = 5;
 
-    private final Context<BitcoinMessage, ClientTimer> context;
+    private final Context<BitcoinMessage, BitcoinClient.Timer> context;
     private final ClientConfig config;
     private final PeerConnection connection;
     private final Variant offer;
@@ -60,7 +60,7 @@ final class SubmitBlock implements PeerTask {
     private Retrieval retrieval = Retrieval.NOT_ASKED;
 
     SubmitBlock(
-            Context<BitcoinMessage, ClientTimer> context,
+            Context<BitcoinMessage, BitcoinClient.Timer> context,
             ClientConfig config,
             PeerConnection connection,
             Variant offer,

@@ -3,6 +3,7 @@ package dsim.algorithms.bitcoin.peer;
 import com.google.common.base.Strings;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import com.google.common.io.ByteStreams;
 import dsim.algorithm.file.UserCache;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
@@ -74,7 +75,7 @@ public final class MainBlocks {
                     "this needs the blocks 0 to " + height + " of Bitcoin's main network, but " + shortage()
                             + ". Save them once, from a node's first block file or from a peer:\n"
                             + "dsim live bitcoin --save-blocks --offline blk00000.dat\n"
-                            + "dsim live bitcoin --save-blocks x9.dnsseed.bluematt.me",
+                            + "dsim live bitcoin --save-blocks",
                     MainBlocks.class.getName(),
                     NAME);
         }
@@ -146,7 +147,8 @@ public final class MainBlocks {
     }
 
     /**
-     * The blocks of a file from the genesis block to the highest known block. They may be in any order, and among others.
+     * The blocks of a file from the genesis block to the highest known block, up to {@link #HEIGHT}. They may be in any order, and
+     * among others.
      *
      * @throws MalformedMessageException if they reach no known block, or one of them is damaged
      */
@@ -155,7 +157,8 @@ public final class MainBlocks {
         for (int i = 0; i < file.encoded().size(); i++) {
             indices.putIfAbsent(file.header(i).hash(), i);
         }
-        for (Hash256 known : KnownBlocks.HASHES.values().asList().reverse()) {
+        Map<Integer, Hash256> served = Maps.filterKeys(KnownBlocks.HASHES, height -> height <= HEIGHT);
+        for (Hash256 known : ImmutableList.copyOf(served.values()).reverse()) {
             List<Block> chain = new ArrayList<>();
             Block genesis = BitcoinNetwork.MAIN.genesis();
             Hash256 first = genesis.hash();

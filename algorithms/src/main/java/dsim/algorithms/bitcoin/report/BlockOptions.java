@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Options of {@code live bitcoin}: which block, where it comes from, and how to tamper with it. */
 public record BlockOptions(
         @Param(
-                value = "full nodes to try, in this order; default port: that of the network",
+                value = "full nodes to try, in this order (default: public nodes; default port: that of the network)",
                 position = 1,
                 label = "HOST:PORT")
         Optional<ImmutableList<String>> peers,
@@ -69,6 +69,15 @@ public record BlockOptions(
 
         @Param(value = "saves the first blocks of main for scenarios and serve", byDefault = "false")
         boolean saveBlocks) {
+
+    /**
+     * Names that resolve to public nodes of the main network. The prefix {@code x9.} asks for nodes with all blocks and witnesses. There are
+     * three, because a seed can be down for days. Source: Bitcoin Core, {@code kernel/chainparams.cpp}.
+     */
+    static final ImmutableList<String> DNS_SEEDS =
+            ImmutableList.of("x9.seed.bitcoin.sipa.be", "x9.dnsseed.bluematt.me", "x9.seed.mainnet.achownodes.xyz");
+
+    static final String SUBMIT_NEEDS_NODE = "dsim submits blocks only to a node that you name: give its HOST:PORT";
 
     public BlockOptions {
         if (height.isPresent() && suId.isPresent()) {
@@ -129,9 +138,10 @@ public record BlockOptions(
     }
 
     /**
-     * The scenario of a client that fetches the block.
+     * The scenario of a client that fetches the block. A client that submits keeps strictly to the order of the peers, so that their
+     * speed does not decide which of them gets the tampered block.
      *
-     * @throws IllegalArgumentException if the height is missing, or the block must not be submitted
+     * @throws IllegalArgumentException if the height or a node is missing, or the block must not be submitted
      */
     public String scenario() {
         BitcoinNetwork of = network.orElse(BitcoinNetwork.MAIN);
@@ -139,13 +149,18 @@ public record BlockOptions(
                 wantedHeight().orElseThrow(() -> new IllegalArgumentException("give either --height N or --su-id ID"));
         if (index.isPresent()) {
             throw new IllegalArgumentException("--index requires --offline FILE");
+        } else if (peers.isEmpty() && submit) {
+            throw new IllegalArgumentException(SUBMIT_NEEDS_NODE);
+        } else if (peers.isEmpty() && of != BitcoinNetwork.MAIN) {
+            throw new IllegalArgumentException(
+                    "dsim knows no public nodes of " + of + ": give either HOST:PORT or --offline FILE");
         } else if (submit && !of.hasTrivialWork() && !yesOnMain) {
             throw new IllegalArgumentException(
                     "--submit sends an invalid block. For a test node, such as 'dsim serve bitcoin --extend', add --network regtest."
                             + " Nodes of " + of
                             + " may ban this host; to send the block to them anyway, add --yes-on-main");
         }
-        String nodes = peers.orElse(ImmutableList.of()).stream()
+        String nodes = peers.orElse(DNS_SEEDS).stream()
                 .map(peer -> "'" + address(peer, of).toString().replace("'", "''") + "'")
                 .collect(Collectors.joining(", "));
         String steps = Stream.of(Step.values())
@@ -167,6 +182,7 @@ public record BlockOptions(
                       to: %s
                       show: [%s]
                       all-blocks: %b
+                      side-by-side: %b
                 """,
                 of,
                 nodes,
@@ -175,7 +191,8 @@ public record BlockOptions(
                 output,
                 payee(of),
                 submit ? steps : "",
-                saveBlocks);
+                saveBlocks,
+                !submit);
     }
 
     /** The arguments that select the same block and output again. */

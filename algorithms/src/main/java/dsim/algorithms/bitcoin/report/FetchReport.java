@@ -9,8 +9,10 @@ import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.OutPoint;
 import dsim.algorithms.bitcoin.chain.TxIn;
+import dsim.algorithms.bitcoin.client.ClientConfig;
 import dsim.algorithms.bitcoin.client.ClientObservation.AllPeersFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.Connected;
+import dsim.algorithms.bitcoin.client.ClientObservation.Connecting;
 import dsim.algorithms.bitcoin.client.ClientObservation.Done;
 import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
@@ -27,12 +29,10 @@ import dsim.algorithms.bitcoin.wire.BitcoinMessage.BlockMessage;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.Headers;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.InvalidFrame;
 import dsim.algorithms.bitcoin.wire.Referral;
-import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Section;
-import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +42,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /** Reports on a block that a client fetches, and on the reactions of peers to the tampered block. */
 public final class FetchReport implements AdvisingObserver {
@@ -60,10 +59,19 @@ public final class FetchReport implements AdvisingObserver {
     private boolean isReferred;
     private boolean isDone;
 
-    public FetchReport(BlockOptions options, BitcoinNetwork network, int peerCount) {
-        this.peerCount = peerCount;
+    /**
+     * Creates the report of a run that is about to begin.
+     *
+     * @throws IllegalArgumentException if the client would submit blocks to a node that the user has not named
+     */
+    public FetchReport(BlockOptions options, ClientConfig config) {
+        boolean submits = !config.submission().show().orElse(ImmutableList.of()).isEmpty();
+        if (submits && options.peers().isEmpty() && config.submission().showTo().isEmpty()) {
+            throw new IllegalArgumentException(BlockOptions.SUBMIT_NEEDS_NODE);
+        }
+        this.peerCount = config.peers().size();
         this.options = options;
-        this.network = network;
+        this.network = config.network();
         this.evidence = newEvidence();
     }
 
@@ -73,10 +81,18 @@ public final class FetchReport implements AdvisingObserver {
 
     @Override
     public Optional<String> note() {
-        return network == BitcoinNetwork.REGTEST && options.network().isEmpty()
-                ? Optional.of(
-                        "fetches the block from the regtest chain, which the peer serves in place of the main network")
-                : Optional.empty();
+        if (network == BitcoinNetwork.REGTEST && options.network().isEmpty()) {
+            return Optional.of(
+                    "fetches the block from the regtest chain, which the peer serves in place of the main network");
+        } else if (options.peers().isEmpty()) {
+            return Optional.of("you have named no node, so dsim asks these DNS seeds of Bitcoin Core for public nodes: "
+                    + String.join(", ", BlockOptions.DNS_SEEDS));
+        }
+        return hasManyPeers() ? Optional.of("tries up to " + peerCount + " addresses") : Optional.empty();
+    }
+
+    private boolean hasManyPeers() {
+        return peerCount > FailedPeers.LISTED_MAX;
     }
 
     @Override
@@ -113,9 +129,9 @@ public final class FetchReport implements AdvisingObserver {
                 onDelivery(message);
             }
         } else if (event.subject() instanceof PeerFailed failed) {
-            evidence = newEvidence();
             failures.add(failed);
         } else if (event.subject() instanceof Connected connected) {
+            evidence = fetched.isEmpty() ? newEvidence() : evidence;
             userAgents.put(connected.peer(), connected.userAgent());
         } else if (event.subject() instanceof Fetched block) {
             fetched = Optional.of(block);
@@ -139,20 +155,18 @@ public final class FetchReport implements AdvisingObserver {
     public Optional<String> failure() {
         return fetched.isPresent()
                 ? fetched.filter(block -> options.saveBlocks()).flatMap(this::shortage)
-                : Optional.of(failures.stream()
-                        .map(failed -> failed.peer() + " (" + failed.failure().word() + "): " + failed.sentence())
-                        .collect(Collectors.joining(
-                                "; ",
-                                "no peer delivered the block" + (isDone ? "" : " in time")
-                                        + (failures.isEmpty() ? "" : ": "),
-                                networkHint() + shortChainHint())));
+                : Optional.of("no peer delivered the block" + (isDone ? "" : " in time")
+                        + (failures.isEmpty() ? "" : ": ") + new FailedPeers(failures).inWords()
+                        + (hasManyPeers() ? "" : networkHint() + shortChainHint()));
     }
 
-    /** The report follows at once when the last peer has failed. */
+    /** The report follows at once when the last peer has failed. Of many peers, only those that complete the handshake are narrated. */
     @Override
     public boolean isToldByFailure(TraceEvent event) {
-        return event.subject() instanceof AllPeersFailed
-                || (event.subject() instanceof PeerFailed && failures.size() == peerCount);
+        if (event.subject() instanceof PeerFailed failed) {
+            return failures.size() == peerCount || (hasManyPeers() && !userAgents.containsKey(failed.peer()));
+        }
+        return event.subject() instanceof AllPeersFailed || (hasManyPeers() && event.subject() instanceof Connecting);
     }
 
     /**
@@ -189,7 +203,7 @@ public final class FetchReport implements AdvisingObserver {
     public ImmutableList<String> remedy() {
         int height = options.wantedHeight().orElse(0);
         Optional<PeerFailed> replaceable = failures.stream()
-                .filter(failed -> failed.failure() == Failure.REFUSED)
+                .filter(failed -> failed.failure() == Failure.REFUSED && !hasManyPeers())
                 .findFirst();
         boolean acceptsRegtest =
                 !options.saveBlocks() && options.network().orElse(BitcoinNetwork.REGTEST) == BitcoinNetwork.REGTEST;
@@ -233,19 +247,10 @@ public final class FetchReport implements AdvisingObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        Section deprecated = DeprecatedFields.ofPeers(fetched.isPresent(), deprecatedReactions);
-        return failures.isEmpty()
-                ? ImmutableList.of(deprecated)
-                : ImmutableList.of(
-                        Table.of("failed-peers", "Failed peers", failures)
-                                .words("peer", "peer", PeerFailed::peer)
-                                .words(
-                                        "failure",
-                                        "failure",
-                                        failed -> failed.failure().word())
-                                .with(Column.below("sentence", "details"), PeerFailed::sentence)
-                                .build(),
-                        deprecated);
+        return ImmutableList.<Section>builder()
+                .addAll(new FailedPeers(failures).sections())
+                .add(DeprecatedFields.ofPeers(fetched.isPresent(), deprecatedReactions))
+                .build();
     }
 
     /** What a client has learnt about the chain before its block. */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.algorithm.advice.MaybeForeign;
+import dsim.algorithm.advice.QuotedRequest;
 import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.Liveness;
@@ -75,7 +76,13 @@ public sealed interface LabMessage extends Bookkeeping {
     }
 
     /** Asks a seed to list a peer, and for its list. */
-    record Register(Form form, Address peer) implements LabMessage {}
+    record Register(Form form, Address peer) implements LabMessage, QuotedRequest {
+
+        @Override
+        public String sentText() {
+            return form.dialect().texts().write(this);
+        }
+    }
 
     /**
      * The list of a seed.

@@ -411,6 +411,7 @@ class FetchBlockTest {
                 config.verdictWithin(),
                 100,
                 false,
+                false,
                 BitcoinWorld.NO_SUBMISSION);
         BitcoinWorld world = world().peer("p", BitcoinWorld.node(NodeProfile.CORE, ServedBlocks.MAIN, 200))
                 .client("all", config)

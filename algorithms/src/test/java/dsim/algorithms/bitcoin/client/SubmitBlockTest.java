@@ -62,7 +62,7 @@ class SubmitBlockTest {
     }
 
     /** A client that fetches a block from one node and submits others to another one. */
-    private static ActorFactory<BitcoinMessage, ClientTimer> client(
+    private static ActorFactory<BitcoinMessage, BitcoinClient.Timer> client(
             BitcoinNetwork network,
             String from,
             int height,
@@ -80,6 +80,7 @@ class SubmitBlockTest {
                         fetch.blockWithin(),
                         fetch.verdictWithin(),
                         fetch.earlierBlocks(),
+                        false,
                         false,
                         new Submission(
                                 Optional.empty(), Optional.of(BitcoinWorld.at(to)), OptionalInt.empty(), 0, "51")),

@@ -23,10 +23,15 @@ import java.util.function.Supplier;
  * @param dialects the option that selects a dialect, with its values, if the command has one
  * @param couldUseTcp whether the command uses UDP, but has the option {@code --transport tcp}
  * @param readers finds the other dialects that could read the first bytes of a caller
+ * @param isAnswerFixed whether a server sends the same answer in whichever dialect it is asked
  */
-record Alternatives(Optional<String> dialects, boolean couldUseTcp, Function<ByteString, Set<String>> readers) {
+record Alternatives(
+        Optional<String> dialects,
+        boolean couldUseTcp,
+        Function<ByteString, Set<String>> readers,
+        boolean isAnswerFixed) {
 
-    static final Alternatives NONE = new Alternatives(Optional.empty(), false, bytes -> Set.of());
+    static final Alternatives NONE = new Alternatives(Optional.empty(), false, bytes -> Set.of(), false);
 
     private static final Address ANY_NODE = Address.of("127.0.0.1", 1);
 

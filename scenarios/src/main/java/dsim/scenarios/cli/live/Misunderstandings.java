@@ -43,8 +43,9 @@ final class Misunderstandings implements TraceSink {
     private final Alternatives alternatives;
     private final Consumer<String> output;
     private final NetworkAdvice network = new NetworkAdvice();
+    private final FirstRequests requests;
 
-    /** The host and the bytes of each report. A program that calls again has another port, but needs no second report. */
+    /** What each report was about. A program that calls again has another port, but needs no second report. */
     private final Set<List<Object>> reported = new HashSet<>();
 
     private Optional<Conversation> unreadable = Optional.empty();
@@ -70,11 +71,13 @@ final class Misunderstandings implements TraceSink {
         this.nodes = nodes;
         this.alternatives = alternatives;
         this.output = output;
+        this.requests = new FirstRequests(nodes);
     }
 
     @Override
     public void on(TraceEvent event) {
         network.on(event);
+        requests.on(event);
         hasSent |= event.kind() == TraceEvent.Kind.SEND;
         if (event.kind() == TraceEvent.Kind.DELIVER
                 && !event.peer().equals(Storage.ADDRESS)
@@ -154,8 +157,7 @@ final class Misunderstandings implements TraceSink {
     }
 
     /**
-     * Looks once a second for programs whose first message is overdue. A caller always owes a message. A program that was called owes
-     * one only while the command has got nowhere, because many messages need no answer.
+     * Looks once a second for programs whose first message is overdue.
      *
      * @param round how long a connected program may be silent because it waits for a round
      */
@@ -169,11 +171,20 @@ final class Misunderstandings implements TraceSink {
             boolean isStuck = understood.isEmpty() && lacksResult.getAsBoolean();
             unheard()
                     .filter(each -> isOverdue(each) && !mayAwaitRound(each))
-                    .filter(each ->
-                            each.bytes().size() > 0 || (each.stage() == Stage.CALLED ? !each.isClosed() : isStuck))
+                    .filter(each -> each.bytes().size() > 0 || owesMessage(each, isStuck))
                     .forEach(each -> report(each, hasLikelyCause(each)));
             lookAt(host.nanos() + LOOK_EVERY_NANOS, lacksResult);
         });
+    }
+
+    /**
+     * A caller always owes a message, and so does a program that has got a request. Other messages need no answer, so their receiver owes
+     * a message only while the command has got nowhere.
+     */
+    private boolean owesMessage(Conversation conversation, boolean isStuck) {
+        return conversation.stage() == Stage.CALLED
+                ? !conversation.isClosed()
+                : isStuck || requests.in(conversation).isPresent();
     }
 
     /** A silent program may just be slow, or wait for its user to type. But in another dialect, it may expect dsim to speak first. */
@@ -208,10 +219,13 @@ final class Misunderstandings implements TraceSink {
                 .filter(each -> each.stage() != Stage.HEARD && !nodes.containsValue(each.peer()));
     }
 
+    /** Of many silent machines with the same port, such as the addresses of a DNS seed, only the first is reported. */
     private void report(Conversation conversation, boolean withCause) {
-        if (reported.size() < REPORTS_MAX
-                && reported.add(List.of(
-                        conversation.peer().host(), ForeignText.of(conversation).content()))) {
+        List<Object> topic = conversation.bytes().size() == 0 && !conversation.isCaller()
+                ? List.of(conversation.peer().port(), conversation.stage())
+                : List.of(
+                        conversation.peer().host(), ForeignText.of(conversation).content());
+        if (reported.size() < REPORTS_MAX && reported.add(topic)) {
             output.accept(sentences(conversation, withCause));
         }
     }
@@ -222,6 +236,18 @@ final class Misunderstandings implements TraceSink {
      * @param hasGivenUp whether the command has ended by itself; otherwise, a silent program may not have had enough time
      */
     Optional<String> causeOfFailure(boolean hasGivenUp) {
+        return NetworkAdvice.onFirewall(host.contacts())
+                .or(() -> causeInConversations(hasGivenUp))
+                .or(() -> network.of(host.contacts()).filter(any -> understood.isEmpty()))
+                .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
+                        .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
+                .or(() -> alternatives
+                        .dialects()
+                        .filter(any -> wereDatagramsUnanswered())
+                        .map(option -> "If the server is running, and no firewall drops UDP, try another " + option));
+    }
+
+    private Optional<String> causeInConversations(boolean hasGivenUp) {
         return unreadable
                 .filter(each -> each.stage() != Stage.CALLED && !isUnderstood(each))
                 .or(() -> unheard()
@@ -233,14 +259,7 @@ final class Misunderstandings implements TraceSink {
                                         .dialects()
                                         .map(option -> ". If waiting does not help, try another " + option)
                                         .orElse("")
-                        : sentences(each, isSuspect(each, hasGivenUp)))
-                .or(() -> network.of(host.contacts()).filter(any -> understood.isEmpty()))
-                .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
-                        .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
-                .or(() -> alternatives
-                        .dialects()
-                        .filter(any -> wereDatagramsUnanswered())
-                        .map(option -> "If the server is running, try another " + option));
+                        : sentences(each, isSuspect(each, hasGivenUp)));
     }
 
     /**
@@ -261,7 +280,12 @@ final class Misunderstandings implements TraceSink {
     }
 
     private String sentences(Conversation conversation, boolean withCause) {
-        return conversation.peer() + " " + behaviour(conversation) + (withCause ? ". " + cause(conversation) : "");
+        String request = requests.in(conversation)
+                .filter(any -> !isUnderstood(conversation))
+                .map(text -> ". dsim had sent '" + text + "'")
+                .orElse("");
+        return conversation.peer() + " " + behaviour(conversation) + request
+                + (withCause ? ". " + cause(conversation) : "");
     }
 
     private String behaviour(Conversation conversation) {
@@ -295,6 +319,10 @@ final class Misunderstandings implements TraceSink {
     /** A server may answer another dialect differently. But a program that speaks first would send the same bytes again. */
     private Optional<String> helpfulDialects(Conversation conversation) {
         boolean hasSpokenFirst = conversation.isCaller() || (conversation.stage() == Stage.HEARD && !hasSent);
-        return hasSpokenFirst ? alternatives.dialectsFor(conversation.bytes()) : alternatives.dialects();
+        boolean hasFixedAnswer =
+                alternatives.isAnswerFixed() && conversation.bytes().size() > 0;
+        return hasSpokenFirst || hasFixedAnswer
+                ? alternatives.dialectsFor(conversation.bytes())
+                : alternatives.dialects();
     }
 }

@@ -1,5 +1,7 @@
 package dsim.scenarios.cli.live;
 
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.live.control.Contacts;
@@ -8,11 +10,14 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
-/** Advises a user whose messages never got as far as the other program, because a name is unknown or a route is missing. */
+/** Advises a user whose messages never got as far as the other program, because of a name, a route or a firewall. */
 final class NetworkAdvice implements TraceSink {
 
     private static final String UNKNOWN_NAME =
             "This machine cannot resolve the host name. Check its spelling, and your network connection";
+
+    /** So many machines are hardly all down. */
+    private static final int BLOCKED_ADDRESSES_MIN = 10;
 
     private Optional<String> onDatagrams = Optional.empty();
 
@@ -26,6 +31,23 @@ final class NetworkAdvice implements TraceSink {
                 && event.peer().port() != 0) {
             onDatagrams = Optional.of(UNKNOWN_NAME);
         }
+    }
+
+    /** The advice if no connection has opened, although many addresses with the same port had a route. */
+    static Optional<String> onFirewall(Contacts contacts) {
+        Multiset<Integer> ports = LinkedHashMultiset.create();
+        contacts.failed().forEach((peer, reason) -> {
+            DisconnectCause cause = contacts.causes().get(peer);
+            if (cause == null ? reason != DisconnectReason.UNRESOLVED : cause.kind() == DisconnectCause.Kind.NO_HOST) {
+                ports.add(peer.port());
+            }
+        });
+        return ports.entrySet().stream()
+                .filter(port -> port.getCount() >= BLOCKED_ADDRESSES_MIN
+                        && contacts.reached().isEmpty())
+                .map(port -> "A firewall probably blocks port " + port.getElement()
+                        + ", because no address accepts a connection. Try another network")
+                .findFirst();
     }
 
     /** The advice without its last full stop. It is empty if any address has refused or timed out, because that address had a route. */

@@ -123,7 +123,7 @@ class LiveWarningsTest {
         new Misunderstandings(
                         host,
                         NODES,
-                        new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll")),
+                        new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll"), false),
                         printed::add)
                 .watch(() -> false, Duration.ZERO);
 
@@ -186,7 +186,10 @@ class LiveWarningsTest {
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void offerTheOtherDialectsWheneverAFailedCommandHasNotUnderstoodItsPartner(boolean isClosed, boolean hasGivenUp) {
         Misunderstandings withDialects = new Misunderstandings(
-                host, NODES, new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll")), printed::add);
+                host,
+                NODES,
+                new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll"), false),
+                printed::add);
 
         converse(Stage.ACCEPTED, ByteString.empty(), isClosed);
         assertTrue(withDialects.causeOfFailure(hasGivenUp).orElseThrow().contains("--dialect"));
