@@ -201,6 +201,7 @@ function createPlayer(parent, colours, onTime) {
     choice.replaceChildren();
     make('option', choice, {value: -1, textContent: player.hint});
     run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.nodes[node]}));
+    selected = run.scene.opensNode ?? selected;
     choice.value = selected = selected < run.scene.places.length ? selected : -1;
     story.replaceChildren();
     for (const row of run.scene.story.slice(0, 100)) {
@@ -225,15 +226,16 @@ function createPlayer(parent, colours, onTime) {
     /** An element below the state of the selected node, for a page that knows more about it. */
     extras,
     play, pause,
-    /** Shows a run from an instant. Without one, a failed run stands still where it went wrong. */
+    /** Shows a run from an instant. Without one, it stands still where its command has asked for, or where it went wrong. */
     show(next, instant) {
       if (!next.scene.pace) return;
       const isStepping = current >= 0;
       load(next);
       const failure = run.marks.find(mark => mark.isFailure);
-      setInstant(instant ?? (failure ? run.scene.onset ?? failure.at : 0));
+      const still = run.scene.opensAt ?? (failure && (run.scene.onset ?? failure.at));
+      setInstant(instant ?? still ?? 0);
       player.recolour();
-      if (isStepping || failure && instant === undefined) pause();
+      if (isStepping || still !== undefined && instant === undefined) pause();
       else if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
     },
     /** Stops at an instant. */

@@ -42,10 +42,12 @@ function createNavigation(view, on) {
     select(-1);
   }
 
-  /** Shows the trail of the first failed check, or else the whole run if it fits. */
+  /** Shows the instant that the command has asked for, the trail of the first failed check, or else the whole run if it fits. */
   function openAtStart() {
     const failed = view.run.marks.find(mark => mark.isFailure), fault = view.run.spans.find(span => !span.node);
-    if (view.run.inTrail.size) {
+    if (Number.isFinite(view.run.scene.opensAt)) {
+      centre(view.run.scene.opensAt);
+    } else if (view.run.inTrail.size) {
       openTrail();
     } else if (Number.isFinite(view.run.scene.onset)) {
       centre(view.run.scene.onset);

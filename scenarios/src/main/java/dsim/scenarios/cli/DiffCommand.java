@@ -15,22 +15,22 @@ import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Table;
-import dsim.document.Value;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.record.ComparedMetrics;
 import dsim.scenarios.cli.record.Divergence;
 import dsim.scenarios.cli.record.NamedRun;
+import dsim.scenarios.cli.record.Parting;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.ReplayReport;
 import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.run.EventText;
-import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Results;
 import dsim.trace.Digest.Checkpoints;
@@ -40,7 +40,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +60,8 @@ final class DiffCommand implements Callable<Integer> {
 
     private static final int AFTER = 5;
 
+    private static final int METRICS_MAX = 8;
+    private static final int NAMED_MAX = 3;
     private static final String SEED = "seed=";
 
     private final Console console;
@@ -68,7 +69,7 @@ final class DiffCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..2",
             paramLabel = "RUN",
-            description = "Two runs, each a record, a recording or a scenario. With --change, one scenario is enough.")
+            description = "Two runs, each a record, a recording or a scenario. With --change, one run is enough.")
     private List<String> names = new ArrayList<>();
 
     @Mixin
@@ -156,7 +157,11 @@ final class DiffCommand implements Callable<Integer> {
 
     private static Document report(Side a, Side b) throws IOException {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(Facts.of("", "", run("a", a), run("b", b)), checks(a, b), metrics(a, b));
+        ComparedMetrics compared = ComparedMetrics.of(a.result(), a.results(), b.results());
+        sections.add(
+                Facts.of("", "", run("a", a), run("b", b)),
+                checks(a, b),
+                metrics("Metrics that differ", compared.different()));
         ImmutableList<String> warnings = Stream.of(a, b)
                 .flatMap(side ->
                         side.stored().map(stored -> stored.warning(side.run().name())).stream())
@@ -166,23 +171,22 @@ final class DiffCommand implements Callable<Integer> {
         String summary = isSame
                 ? "all events are the same"
                 : "the digests differ; run again by this version, both have the same events";
-        Answer answer = Answer.of(verdicts(a, b), changedMetrics(a, b));
+        Answer answer = Answer.of(verdicts(a, b), changedMetrics(compared.different()))
+                .showing(metrics("", compared.different().isEmpty() ? List.of() : compared.leading(METRICS_MAX)));
         if (!isSame && !a.result().digest().equals(b.result().digest())) {
             Checkpoints.Span span =
                     a.result().marks().firstDifference(b.result().marks());
             ImmutableList<TraceEvent> inA = a.events(span.after() - BEFORE, span.upTo() + AFTER);
             ImmutableList<TraceEvent> inB = b.events(span.after() - BEFORE, span.upTo() + AFTER);
-            int at = 0;
-            while (at < Math.min(inA.size(), inB.size()) && words(inA.get(at)).equals(words(inB.get(at)))) {
-                at++;
-            }
+            Parting parting = Parting.of(inA, inB);
+            int at = parting.at();
             long index = Math.max(0, span.after() - BEFORE) + at + 1;
             summary = "the first different event is event " + Numbers.grouped(index);
             sections.add(events("eventsOfA", a, inA, at, AFTER), events("eventsOfB", b, inB, at, AFTER));
             // Real times differ from the first event on, so only the metrics of a live run are worth comparing.
-            answer = a.run().isLive() || b.run().isLive()
-                    ? answer.showing(metrics(a, b))
-                    : answer.showing(fewEvents(a, inA, at), fewEvents(b, inB, at));
+            if (!a.run().isLive() && !b.run().isLive()) {
+                answer = Answer.in(List.of(answer, Answer.of(parting.sentence("A", "B"))));
+            }
             sections.add(diagram(a, inA, at), diagram(b, inB, at));
         }
         sections.add(answer);
@@ -198,15 +202,16 @@ final class DiffCommand implements Callable<Integer> {
                 : "The verdict of A is " + ofA + ", and that of B is " + ofB + ".";
     }
 
-    private static String changedMetrics(Side a, Side b) {
-        int count = metrics(a, b).rows().size();
-        return count == 0
+    private static String changedMetrics(List<ComparedMetrics.Pair> different) {
+        int more = different.size() - NAMED_MAX;
+        return different.isEmpty()
                 ? "Every metric has the same value."
-                : "They differ in " + Numbers.counted(count, "metric") + ".";
-    }
-
-    private static String words(TraceEvent event) {
-        return EventText.json(event);
+                : "They differ in "
+                        + different.stream()
+                                .limit(NAMED_MAX)
+                                .map(ComparedMetrics.Pair::name)
+                                .collect(Collectors.joining(", "))
+                        + (more > 0 ? " and " + Numbers.counted(more, "other metric") : "") + ".";
     }
 
     private static Fact run(String key, Side side) {
@@ -229,31 +234,13 @@ final class DiffCommand implements Callable<Integer> {
         return table.build();
     }
 
-    private static Table metrics(Side a, Side b) {
-        Table.Builder table = Table.titled(
-                "metrics",
-                "Metrics that differ",
-                Column.words("metric", "metric"),
-                Column.numbers("a", "A", ""),
-                Column.numbers("b", "B", ""));
-        a.result().metrics().forEach((name, measured) -> {
-            Results.Key key = new Results.Key(Results.METRICS, name, Results.VALUE);
-            OptionalDouble ofA = a.results().number(key);
-            OptionalDouble ofB = b.results().number(key);
-            if (a.results().values().containsKey(key) && b.results().values().containsKey(key) && !ofA.equals(ofB)) {
-                table.row(name, number(ofA, measured), number(ofB, measured));
-            }
-        });
-        return table.build();
-    }
-
-    private static Value number(OptionalDouble value, Measured metric) {
-        return value.isPresent()
-                ? new Value.Quantity(
-                        value.getAsDouble(),
-                        value.getAsDouble() % 1 == 0 ? 0 : 3,
-                        metric.unit().symbol())
-                : Value.NONE;
+    private static Table metrics(String title, List<ComparedMetrics.Pair> pairs) {
+        return Table.of("metrics", title, pairs)
+                .words("metric", "", ComparedMetrics.Pair::name)
+                .words("", "metric", ComparedMetrics.Pair::label)
+                .numbers("a", "A", ComparedMetrics.Pair::a)
+                .numbers("b", "B", ComparedMetrics.Pair::b)
+                .build();
     }
 
     private static Listing events(String key, Side side, ImmutableList<TraceEvent> events, int at, int after) {
@@ -261,12 +248,6 @@ final class DiffCommand implements Callable<Integer> {
                 .map(event -> EventText.columns(event, side.diagram().messageOf(event)))
                 .toList();
         return new Listing(key, "Events of " + side.title(), ReplayReport.around(lines, at, after, "event"));
-    }
-
-    /** For the short form: the different event, the one before it, and the one after it. */
-    private static Listing fewEvents(Side side, ImmutableList<TraceEvent> events, int at) {
-        int from = Math.max(0, at - 1);
-        return events("", side, events.subList(from, events.size()), at - from, 2);
     }
 
     private static SpaceTime diagram(Side side, ImmutableList<TraceEvent> events, int at) {

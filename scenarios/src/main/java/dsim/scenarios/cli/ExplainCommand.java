@@ -146,7 +146,12 @@ final class ExplainCommand implements Callable<Integer> {
                     .forEach(line -> page.line("    " + line));
         }
         page.gap()
-                .rows("next", ImmutableList.of(console.call().with("run", name).toString()));
+                .rows("next", ImmutableList.of(console.call().with("run", name).toString()))
+                .rows(
+                        "to edit",
+                        ImmutableList.of(console.call()
+                                .with("export", name, "--format", "scenario", "--out", "mine.yaml")
+                                .toString()));
         page.paragraph("more", console.screen().isBrief() ? "--details prints the scenario's file" : "");
     }
 

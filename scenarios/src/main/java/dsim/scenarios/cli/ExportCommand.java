@@ -2,11 +2,8 @@ package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Range;
-import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
-import dsim.actor.Address;
 import dsim.document.GraphDiagram;
 import dsim.document.Numbers;
 import dsim.reports.graph.DiagramGraphs;
@@ -21,13 +18,13 @@ import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.cli.record.ScenarioExport;
+import dsim.scenarios.cli.record.ShippedExport;
 import dsim.scenarios.diagram.Animation;
 import dsim.scenarios.diagram.EventFilter;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.diagram.TextExport;
 import dsim.scenarios.export.GraphMl;
 import dsim.scenarios.export.PacketCapture;
-import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.schema.ValueTypes;
@@ -87,7 +84,7 @@ final class ExportCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FORMAT",
             description = "animation (SVG), shiviz, perfetto, pcapng (Wireshark), mermaid, graphml, overlay (its"
-                    + " links, as GraphML), or scenario (of a record, or a model of a live run).")
+                    + " links, as GraphML), or scenario (to edit: a shipped one, a record, or a model of a live run).")
     private String format = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Writes to this file (default: standard output).")
@@ -156,7 +153,7 @@ final class ExportCommand implements Callable<Integer> {
                 console, SavedRuns.source(console, consent), run, set.overrides(console, seed.text()), consent);
         EventFilter filter = new EventFilter(
                 time,
-                nodes.isEmpty() ? ImmutableSet.of() : selectedNodes(named.scenario()),
+                nodes.isEmpty() ? ImmutableSet.of() : OptionValues.nodes("--nodes", nodes, named.scenario()),
                 ImmutableSet.copyOf(types));
         if (format.equals(OVERLAY)) {
             Graph<String, DefaultEdge> overlay = overlay(named);
@@ -210,7 +207,8 @@ final class ExportCommand implements Callable<Integer> {
         }
         Path directory =
                 out.map(Path::getParent).map(console.directory()::resolve).orElse(console.directory());
-        write(file, ScenarioExport.of(console, run, directory));
+        Optional<String> shipped = ShippedExport.of(console, run);
+        write(file, shipped.isPresent() ? shipped.get() : ScenarioExport.of(console, run, directory));
         return ExitCode.OK;
     }
 
@@ -255,25 +253,5 @@ final class ExportCommand implements Callable<Integer> {
                             "--types " + type + ": the run has no such type. " + Suggestions.hint(type, seen));
                 });
         return result;
-    }
-
-    /** The names of the nodes that {@code --nodes} selects, directly or by their group. */
-    private ImmutableSet<String> selectedNodes(Scenario scenario) {
-        SetMultimap<String, String> known = LinkedHashMultimap.create();
-        for (Group group : scenario.groups()) {
-            for (Address node : group.addresses()) {
-                known.put(group.name(), node.host());
-                known.put(node.host(), node.host());
-            }
-        }
-        ImmutableSet.Builder<String> selected = ImmutableSet.builder();
-        for (String name : nodes) {
-            if (!known.containsKey(name)) {
-                throw new UsageException("--nodes " + name + ": the run has no such node or group. "
-                        + Suggestions.hint(name, known.keySet()));
-            }
-            selected.addAll(known.get(name));
-        }
-        return selected.build();
     }
 }

@@ -9,8 +9,10 @@ import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ArgumentHints;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.InputFile;
+import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.JournalReport;
+import dsim.scenarios.cli.record.MomentReplay;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordReplay;
 import dsim.scenarios.cli.record.RecordedRun;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,8 +71,14 @@ final class ReplayCommand implements Callable<Integer> {
             description = "The column of --seeds-from, by name or number from 1.")
     private Optional<String> column = Optional.empty();
 
-    @Option(names = "--narrate", description = "Describes the run in sentences.")
-    private boolean narrate;
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Stops at this time, and shows the nodes and the messages under way.")
+    private Optional<String> until = Optional.empty();
+
+    @Mixin
+    private NarrationOptions story = new NarrationOptions();
 
     @Mixin
     private ReportOptions files = new ReportOptions();
@@ -87,8 +96,10 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        if (narrate && (files.isJson() || against.isPresent())) {
-            throw new UsageException("--narrate cannot be combined with --json or --against");
+        if (looksInside() && against.isPresent()) {
+            throw new UsageException("--narrate, --node and --until cannot be combined with --against");
+        } else if (files.isJson() && (until.isPresent() ? story.narrates() : story.isAsked())) {
+            throw new UsageException(story.name() + " cannot be combined with --json");
         } else if (column.isPresent() && seedsFrom.isEmpty()) {
             throw new UsageException("--column requires --seeds-from");
         } else if (against.isPresent()) {
@@ -118,6 +129,10 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
+    private boolean looksInside() {
+        return story.isAsked() || until.isPresent();
+    }
+
     /** Prints a report and returns the exit code. A record that could not be verified does not count as a success. */
     private int print(Document report) {
         files.print(console, report);
@@ -137,19 +152,33 @@ final class ReplayCommand implements Callable<Integer> {
                 debug.refuse("'" + given + "' is not the record of a simulated run");
             }
             if (JournalReport.isJournal(file)) {
-                if (narrate) {
-                    throw new UsageException(
-                            "--narrate needs a record or a recording, but '" + given + "' is a journal");
+                if (looksInside()) {
+                    throw new UsageException((until.isPresent() ? "--until" : story.name())
+                            + " needs a record or a recording, but '" + given + "' is a journal");
                 }
                 return print(JournalReport.of(file, CodeFingerprint.of(console.algorithms())));
             }
             return RecordingReplay.isRecording(file)
-                    ? new RecordingReplay(console, files, narrate).replay(file)
-                    : new RecordReplay(console, files, debug, narrate)
-                            .replay(given, RecordedRun.read(console, record, consent));
+                    ? replayRecording(file)
+                    : replayRecord(given, RecordedRun.read(console, record, consent));
         } catch (BrokenRecordException e) {
             ArgumentHints.refuseOtherKinds(console, given.toString(), file);
             throw new UsageException("'" + given + "' cannot be replayed: " + e.getMessage());
         }
+    }
+
+    /** If the replay up to a moment differs, the whole replay says where and why. */
+    private int replayRecord(Path given, RecordedRun run) throws IOException, BrokenRecordException {
+        OptionalInt shown = until.isPresent()
+                ? new MomentReplay(console, files, story, until.get()).ofRecord(run, debug)
+                : OptionalInt.empty();
+        return shown.isPresent() ? shown.getAsInt() : new RecordReplay(console, files, debug, story).replay(given, run);
+    }
+
+    private int replayRecording(Path file) throws IOException, BrokenRecordException {
+        OptionalInt shown = until.isPresent()
+                ? new MomentReplay(console, files, story, until.get()).ofRecording(file)
+                : OptionalInt.empty();
+        return shown.isPresent() ? shown.getAsInt() : new RecordingReplay(console, files, story).replay(file);
     }
 }

@@ -21,6 +21,7 @@ import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.LiveReport;
+import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.ScenarioSource;
@@ -29,6 +30,7 @@ import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
 import dsim.scenarios.cli.record.RequestedRun;
+import dsim.scenarios.cli.record.SavedComparison;
 import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.Overrides;
@@ -61,6 +63,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,8 +98,8 @@ final class RunCommand implements Callable<Integer> {
             description = "Stops at this virtual time and ignores later faults and actions.")
     private Optional<String> until = Optional.empty();
 
-    @Option(names = "--narrate", description = "Describes the run in sentences.")
-    private boolean narrate;
+    @Mixin
+    private NarrationOptions story = new NarrationOptions();
 
     @Option(
             names = "--log",
@@ -132,8 +135,8 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (files.isJson() && (narrate || log == LogFormat.COLUMNS || isLogOnOut())) {
-            throw new UsageException("--json cannot be combined with --narrate, or with --log without --out");
+        if (files.isJson() && (story.isAsked() || log == LogFormat.COLUMNS || isLogOnOut())) {
+            throw new UsageException("--json cannot be combined with --narrate or --node, or with --log without --out");
         }
         until = until.or(changed.get()::savedEnd);
         if (live.isAsked() && (!files.hasPage() || until.isPresent())) {
@@ -178,8 +181,13 @@ final class RunCommand implements Callable<Integer> {
             RunPlan plan,
             RecordPlace place,
             Optional<EventFile> events,
-            Interruption interruption) {
-        List<TraceSink> listeners = new ArrayList<>(listeners(scenario));
+            Interruption interruption)
+            throws IOException {
+        List<TraceSink> listeners = new ArrayList<>(log());
+        Optional<Narration> narration = story.isAsked()
+                ? Optional.of(new Narration(scenario, console).following(story.nodes(scenario)))
+                : Optional.empty();
+        narration.ifPresent(listeners::add);
         events.ifPresent(listeners::add);
         RunTimeline timeline = new RunTimeline();
         if (files.isJson() || files.isAsked()) {
@@ -197,6 +205,7 @@ final class RunCommand implements Callable<Integer> {
             result = ScenarioRun.of(scenario, listeners.toArray(TraceSink[]::new));
         }
         long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
+        narration.ifPresent(Narration::finish);
         result.thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
@@ -204,16 +213,21 @@ final class RunCommand implements Callable<Integer> {
         List<String> warnings = new ArrayList<>(Lists.transform(reading.warnings(), Diagnostic::sentence));
         warnings.addAll(changed.get().warnings());
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
-        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, Untested.of(reading));
+        UnaryOperator<Document> comparison = source.saved(nameOrFile).isPresent() && !interruption.isWanted()
+                ? SavedComparison.of(console, nameOrFile, consent, result, interruption)
+                : UnaryOperator.identity();
+        UnaryOperator<Document> remarks =
+                report -> comparison.apply(Untested.of(reading).addTo(report));
+        print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, remarks);
         if (files.isAsked() && interruption.isWanted()) {
             console.report("interrupted: no report was written");
         } else if (files.isAsked()) {
-            files.write(Untested.of(reading)
-                    .addTo(report(result, timeline, warnings)
-                            .diagram(recorder.map(recorded ->
-                                    recorded.diagram(result, again -> repeat(scenario, again, interruption))))
-                            .next(console.call().with(again()))
-                            .document()));
+            files.write(remarks.apply(report(result, timeline, warnings)
+                    .diagram(recorder.map(recorded ->
+                                    recorded.diagram(result, again -> repeat(scenario, again, interruption)))
+                            .map(diagram -> story.selectIn(diagram, scenario)))
+                    .next(console.call().with(again()))
+                    .document()));
         }
         return interruption.isWanted() ? ExitCode.INTERRUPTED : kept.failure().orElseGet(() -> exitCode(result));
     }
@@ -245,7 +259,7 @@ final class RunCommand implements Callable<Integer> {
         return ExitCode.of(result.outcome());
     }
 
-    private ImmutableList<TraceSink> listeners(Scenario scenario) {
+    private ImmutableList<TraceSink> log() {
         PrintWriter to = console.out();
         int width = console.screen().width();
         ImmutableList.Builder<TraceSink> listeners = ImmutableList.builder();
@@ -256,9 +270,7 @@ final class RunCommand implements Callable<Integer> {
         } else if (isLogOnOut()) {
             listeners.add(event -> to.println(EventText.json(event)));
         }
-        if (narrate) {
-            listeners.add(new Narration(scenario, console));
-        }
+
         return listeners.build();
     }
 
@@ -270,7 +282,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
-    private void print(RunReport report, Kept kept, RunResult result, Untested untested) {
+    private void print(RunReport report, Kept kept, RunResult result, UnaryOperator<Document> remarks) {
         EventLimit.remedy(result).ifPresent(higher -> report.next(console.call().with(withLimit(higher))));
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
@@ -278,12 +290,12 @@ final class RunCommand implements Callable<Integer> {
                                 .map(directory -> ProgramConsent.replay(directory, result.scenario()))
                                 .orElseGet(this::again)));
         Suspect.of(result).ifPresent(node -> report.next(console.call().with(again("--debug", node))));
-        Document document = untested.addTo(report.document());
+        Document document = remarks.apply(report.document());
         if (files.isJson()) {
             files.print(console, document);
         } else {
             PrintWriter to = isLogOnOut() ? console.err() : console.out();
-            to.print((narrate || log == LogFormat.COLUMNS ? "\n" : "") + console.text(document));
+            to.print((story.isAsked() || log == LogFormat.COLUMNS ? "\n" : "") + console.text(document));
         }
         if (!kept.isSaved()) {
             console.out().flush();

@@ -132,7 +132,8 @@ final class AppearanceRecorder {
         }
     }
 
-    private List<Map.Entry<Address, Appearance>> changesOf(TraceEvent event) {
+    /** Asks the algorithms how the next event changes the picture, and records nothing. */
+    List<Map.Entry<Address, Appearance>> changesOf(TraceEvent event) {
         List<Map.Entry<Address, Appearance>> changed = new ArrayList<>();
         if (event.kind() == TraceEvent.Kind.CRASH && latest.containsKey(nameOf(event.node()))) {
             changed.add(Map.entry(event.node(), Appearance.of("")));
@@ -224,7 +225,7 @@ final class AppearanceRecorder {
      * The name of a node, as the diagram shows it. In events, another program has its whole address as its host; inside of messages
      * it has not.
      */
-    private String nameOf(Address node) {
+    String nameOf(Address node) {
         String host = node.host();
         return ownNodes.contains(host) || node.port() == 0 || host.endsWith(":" + node.port()) ? host : node.name();
     }

@@ -2,30 +2,67 @@ package dsim.scenarios.registry;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** A lab of the manual's page "The labs", with the shipped scenario that simulates it. */
-public record Lab(String title, String scenario) {
+/**
+ * A lab of the manual's page "The labs".
+ *
+ * @param scenario the shipped scenario that simulates the lab
+ * @param topic a further word under which people look for the lab
+ * @param metric the number that the lab is about
+ * @param exercises further scenarios that go with the lab
+ */
+public record Lab(String title, String scenario, String topic, String metric, ImmutableList<String> exercises) {
 
     /** The labs in the order of that page. */
     public static final ImmutableList<Lab> ALL = ImmutableList.of(
-            new Lab("first sockets", "uppercase-datagram-lost"),
-            new Lab("GCD client", "gcd-greetings"),
-            new Lab("Bully with a GCD", "gcd-birthday-election"),
-            new Lab("arbitrage", "arbitrage-bellman-ford"),
-            new Lab("Chord", "chord-lab"),
-            new Lab("Bitcoin", "bitcoin-lab"),
-            new Lab("gossip", "gossip-lab"),
-            new Lab("Cristian", "cristian-lab"),
-            new Lab("Berkeley", "berkeley-lab"),
-            new Lab("Bully and ring", "ring-process-five-starts"),
-            new Lab("file distribution", "torrent-server-against-peers"));
+            lab("first sockets", "uppercase-datagram-lost", "sockets", "requests.done"),
+            lab("GCD client", "gcd-greetings", "gcd", "messages.sent"),
+            lab("Bully with a GCD", "gcd-birthday-election", "elections", "election.messages", "gcd-leader-crash"),
+            lab("arbitrage", "arbitrage-bellman-ford", "forex", "arbitrage.opportunities"),
+            lab("Chord", "chord-lab", "dht", "chord.path-length", "chord-paper-ring"),
+            lab("Bitcoin", "bitcoin-lab", "blockchain", "fetch.duration", "bitcoin-tampered-block"),
+            lab("gossip", "gossip-lab", "overlays", "overlay.edges"),
+            lab("Cristian", "cristian-lab", "clocks", "clock.error", "clocks-four-production-lines"),
+            lab("Berkeley", "berkeley-lab", "clocks", "clock.skew", "berkeley-four-production-lines"),
+            lab(
+                    "Bully and ring",
+                    "ring-process-five-starts",
+                    "elections",
+                    "election.messages",
+                    "bully-coordinator-collapses",
+                    "bully-leader-crash",
+                    "ring-leader-crash"),
+            lab("file distribution", "torrent-server-against-peers", "bittorrent", "distribution.time"));
+
+    private static Lab lab(String title, String scenario, String topic, String metric, String... exercises) {
+        return new Lab(title, scenario, topic, metric, ImmutableList.copyOf(exercises));
+    }
+
+    /** The scenarios of the labs that a word may mean, followed by the exercises that the word may mean. */
+    public static ImmutableList<String> scenariosAbout(String word) {
+        List<Lab> labs = ALL.stream()
+                .filter(lab -> lab.isCalled(word) || lab.hasTopic(word))
+                .toList();
+        return Stream.concat(
+                        labs.stream().map(Lab::scenario),
+                        labs.stream()
+                                .flatMap(lab -> lab.exercises.stream()
+                                        .filter(exercise -> lab.hasTopic(word) || exercise.startsWith(word + "-"))))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private boolean hasTopic(String word) {
+        return Ascii.equalsIgnoreCase(topic, word) || Ascii.equalsIgnoreCase(topic, word + "s");
+    }
 
     public static ImmutableList<String> scenarios() {
         return ALL.stream().map(Lab::scenario).collect(ImmutableList.toImmutableList());
     }
 
     /** Whether a guessed name, such as {@code chord} or {@code bully-lab}, consists of words of this lab's title or scenario. */
-    boolean isCalled(String name) {
+    private boolean isCalled(String name) {
         String words = Ascii.toLowerCase("-" + title.replace(' ', '-') + "-" + scenario + "-");
         return words.contains("-" + Ascii.toLowerCase(name).replaceFirst("-lab$", "") + "-");
     }

@@ -2,10 +2,12 @@ package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.narration.MessageNarrator;
 import dsim.scenarios.narration.Narrator;
 import dsim.scenarios.run.RunReport;
 import dsim.trace.TraceEvent;
@@ -14,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Prints the sentences of a {@link Narrator} as the events happen. */
@@ -39,6 +42,13 @@ public final class Narration implements TraceSink {
     private ImmutableMap<String, Address> real = ImmutableMap.of();
     private Function<TraceEvent, Optional<String>> further = event -> Optional.empty();
     private Runnable before = () -> {};
+
+    /** The nodes that the narration follows; empty if it is about the whole run. */
+    private Set<String> followed = ImmutableSet.of();
+
+    private Optional<MessageNarrator> messages = Optional.empty();
+    private long untilNanos = Long.MAX_VALUE;
+    private long lastNanos;
 
     /** Prints the sentences in lines that fit a terminal. */
     public Narration(Scenario scenario, Console console) {
@@ -89,6 +99,43 @@ public final class Narration implements TraceSink {
         return this;
     }
 
+    /** Narrates only the faults and these nodes, but also their messages. An empty set changes nothing. Call {@link #finish} after the run. */
+    public Narration following(Set<String> nodes) {
+        followed = nodes;
+        messages = nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new MessageNarrator(
+                        nodes, (sentence, nanos) -> output.print(nanos, sentence, ImmutableList.of())));
+        return this;
+    }
+
+    /** Leaves out the events after a time. */
+    public Narration until(long nanos) {
+        untilNanos = nanos;
+        return this;
+    }
+
+    /** Prints the last sentences about the followed nodes. */
+    public void finish() {
+        messages.ifPresent(each -> each.finish(lastNanos));
+    }
+
+    private boolean isFollowed(TraceEvent event) {
+        return followed.isEmpty()
+                || followed.contains(event.node().host())
+                || switch (event.kind()) {
+                    case FAULT, FAULT_END, CRASH -> true;
+                    default -> false;
+                };
+    }
+
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        if (drop.timeNanos() <= untilNanos) {
+            messages.ifPresent(each -> each.on(drop));
+        }
+    }
+
     @Override
     public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
         narrator.onPartsOfFault(parts);
@@ -96,11 +143,22 @@ public final class Narration implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        narrator.sentence(event).or(() -> further.apply(event)).ifPresent(sentence -> {
-            before.run();
-            output.print(
-                    event.timeNanos(), withRealAddresses(sentence).replace('\u00a0', ' '), narrator.details(event));
-        });
+        if (event.timeNanos() > untilNanos) {
+            return;
+        }
+        lastNanos = event.timeNanos();
+        messages.ifPresent(each -> each.on(event));
+        narrator.sentence(event)
+                .or(() -> further.apply(event))
+                .filter(any -> isFollowed(event))
+                .ifPresent(sentence -> {
+                    messages.ifPresent(MessageNarrator::flush);
+                    before.run();
+                    output.print(
+                            event.timeNanos(),
+                            withRealAddresses(sentence).replace('\u00a0', ' '),
+                            narrator.details(event));
+                });
     }
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */

@@ -1,19 +1,25 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.schema.Scalar;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.yaml.Suggestions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Parses values of options in the syntax of scenarios. */
 public final class OptionValues {
@@ -62,6 +68,34 @@ public final class OptionValues {
             throw new UsageException("--seeds " + text + ": at most " + most);
         }
         return range;
+    }
+
+    /**
+     * The nodes that an option names, directly or by their group.
+     *
+     * @throws UsageException if the scenario lacks one of the names
+     */
+    public static ImmutableSet<String> nodes(String option, List<String> names, Scenario scenario) {
+        ImmutableSet.Builder<String> selected = ImmutableSet.builder();
+        for (String name : names) {
+            List<String> nodes = scenario.groups().stream()
+                    .flatMap(group -> hosts(group).filter(host -> name.equals(host) || name.equals(group.name())))
+                    .toList();
+            if (nodes.isEmpty()) {
+                List<String> known = scenario.groups().stream()
+                        .flatMap(group -> Stream.concat(Stream.of(group.name()), hosts(group)))
+                        .distinct()
+                        .toList();
+                throw new UsageException(
+                        option + " " + name + ": the run has no such node or group. " + Suggestions.hint(name, known));
+            }
+            selected.addAll(nodes);
+        }
+        return selected.build();
+    }
+
+    private static Stream<String> hosts(Group group) {
+        return group.addresses().stream().map(Address::host);
     }
 
     /** The seed that overrides the file's seed: {@code --seed}, or {@code DSIM_SEED} unless {@code --set} sets a seed. */

@@ -21,7 +21,7 @@ final class HeldNarration implements Closeable {
     private final Console console;
     private Optional<Spool> spool = Optional.empty();
 
-    private record Spool(Path file, PrintWriter writer) {}
+    private record Spool(Path file, PrintWriter writer, Narration narration) {}
 
     HeldNarration(Console console) {
         this.console = console;
@@ -31,15 +31,18 @@ final class HeldNarration implements Closeable {
     Narration begin(Scenario scenario) throws IOException {
         Path file = Files.createTempFile("dsim-narration", ".txt");
         PrintWriter writer = new PrintWriter(file.toFile(), StandardCharsets.UTF_8);
-        spool = Optional.of(new Spool(file, writer));
-        return Narration.to(writer, scenario, console);
+        Narration narration = Narration.to(writer, scenario, console);
+        spool = Optional.of(new Spool(file, writer, narration));
+        return narration;
     }
 
     /** Prints the sentences and an empty line, if the narration was begun. */
     void print() throws IOException {
         if (spool.isEmpty()) {
             return;
-        } else if (spool.get().writer().checkError()) {
+        }
+        spool.get().narration().finish();
+        if (spool.get().writer().checkError()) {
             console.report(
                     "the narration is incomplete, because '" + spool.get().file() + "' could not be written");
         }

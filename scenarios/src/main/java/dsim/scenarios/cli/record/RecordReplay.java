@@ -12,6 +12,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.option.DebugOption;
+import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.compile.Untested;
@@ -37,15 +38,15 @@ public final class RecordReplay {
     private final Console console;
     private final ReportOptions files;
     private final DebugOption debug;
-    private final boolean narrates;
+    private final NarrationOptions story;
     private final RunTimeline timeline = new RunTimeline();
 
     /** Prepares the replay of one record. */
-    public RecordReplay(Console console, ReportOptions files, DebugOption debug, boolean narrates) {
+    public RecordReplay(Console console, ReportOptions files, DebugOption debug, NarrationOptions story) {
         this.console = console;
         this.files = files;
         this.debug = debug;
-        this.narrates = narrates;
+        this.story = story;
     }
 
     /**
@@ -104,8 +105,8 @@ public final class RecordReplay {
             throws IOException {
         try (Progress progress = new Progress(console)) {
             List<TraceSink> sinks = new ArrayList<>();
-            if (narrates) {
-                sinks.add(narration.begin(run.scenario()));
+            if (story.isAsked()) {
+                sinks.add(narration.begin(run.scenario()).following(story.nodes(run.scenario())));
             }
             if (files.isAsked() || files.isJson()) {
                 sinks.add(timeline);
@@ -142,7 +143,8 @@ public final class RecordReplay {
         RunResult result = verification.replay().again();
         RunReport report = report(verification)
                 .diagram(recorder.map(
-                        recorded -> recorded.diagram(result, again -> ScenarioRun.of(result.scenario(), again))))
+                                recorded -> recorded.diagram(result, again -> ScenarioRun.of(result.scenario(), again)))
+                        .map(diagram -> story.selectIn(diagram, result.scenario())))
                 .next(console.call().with(ProgramConsent.replay(given.toString(), result.scenario())));
         if (verification.difference().isPresent()) {
             report.sections(ReplayReport.of(verification).sections());

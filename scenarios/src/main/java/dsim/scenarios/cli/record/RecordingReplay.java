@@ -14,6 +14,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
+import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.live.LiveReplayRun;
@@ -42,18 +43,20 @@ public final class RecordingReplay {
 
     private final Console console;
     private final ReportOptions files;
+    private final NarrationOptions story;
     private final boolean narrates;
 
     /**
      * Creates a replay.
      *
      * @param files the files to which the report is also written
-     * @param isNarrationAsked whether even the short form has the events, as the live command has printed them
+     * @param story says whether even the short form has the events, as the live command has printed them
      */
-    public RecordingReplay(Console console, ReportOptions files, boolean isNarrationAsked) {
+    public RecordingReplay(Console console, ReportOptions files, NarrationOptions story) {
         this.console = console;
         this.files = files;
-        this.narrates = isNarrationAsked || (!console.screen().isBrief() && !files.isJson());
+        this.story = story;
+        this.narrates = story.isAsked() || (!console.screen().isBrief() && !files.isJson());
     }
 
     /** Whether a file is the recording of a live run. Pipes are not, since they can be read only once. */
@@ -111,6 +114,7 @@ public final class RecordingReplay {
             TraceSink told = narrates
                     ? narration
                             .begin(scenario(console, file))
+                            .following(story.nodes(scenario(console, file)))
                             .adding(new LiveSentences(recording.plan(), observer))
                             .listening(Maps.filterValues(recording.addresses(), address -> address.port() != 0))
                     : event -> {};
@@ -125,7 +129,9 @@ public final class RecordingReplay {
                 return ExitCode.DIVERGED;
             }
             Optional<SpaceTime> player = files.hasPage()
-                    ? Optional.of(diagram.diagram(replay.result().run()))
+                    ? Optional.of(story.selectIn(
+                            diagram.diagram(replay.result().run()),
+                            replay.result().run().scenario()))
                     : Optional.empty();
             Document report;
             try (Percent percent = new Percent(console, "percent", 100)) {

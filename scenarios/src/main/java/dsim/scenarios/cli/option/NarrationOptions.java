@@ -1,0 +1,54 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableSet;
+import dsim.document.SpaceTime;
+import dsim.scenarios.diagram.Opening;
+import dsim.scenarios.model.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that tell a run in sentences. */
+public final class NarrationOptions {
+
+    @Option(names = "--narrate", description = "Describes the run in sentences.")
+    private boolean narrates;
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            split = ",",
+            description = "Describes what these nodes or groups send, receive and decide.")
+    private List<String> nodes = new ArrayList<>();
+
+    public boolean isAsked() {
+        return narrates || !nodes.isEmpty();
+    }
+
+    /** Whether {@code --narrate} itself is given. */
+    public boolean narrates() {
+        return narrates;
+    }
+
+    /** The option that asks for the narration, for error messages. */
+    public String name() {
+        return narrates ? "--narrate" : "--node";
+    }
+
+    /**
+     * The nodes to follow; empty without {@code --node}.
+     *
+     * @throws UsageException if the scenario lacks one of them
+     */
+    public ImmutableSet<String> nodes(Scenario scenario) {
+        return OptionValues.nodes("--node", nodes, scenario);
+    }
+
+    /** Lets the player select the first node that is followed. */
+    public SpaceTime selectIn(SpaceTime diagram, Scenario scenario) {
+        return nodes(scenario).stream()
+                .findFirst()
+                .map(node -> Opening.withNode(diagram, node))
+                .orElse(diagram);
+    }
+}

@@ -1,0 +1,139 @@
+package dsim.scenarios.cli.record;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Document;
+import dsim.document.Facts;
+import dsim.document.Numbers;
+import dsim.document.Paragraphs;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.stored.Results;
+import dsim.trace.Digest;
+import dsim.trace.EventWindow;
+import dsim.trace.TraceEvent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Puts a run of a saved scenario beside the saved run. */
+public final class SavedComparison {
+
+    private static final int METRICS_MAX = 3;
+
+    private final List<Section> sections = new ArrayList<>();
+    private final List<String> sentences = new ArrayList<>();
+    private final RunResult now;
+    private final Interruption interruption;
+
+    private SavedComparison(RunResult now, Interruption interruption) {
+        this.now = now;
+        this.interruption = interruption;
+    }
+
+    /** Compares a run with the record or recording that it was made from. Returns a function that adds the result to a report. */
+    public static UnaryOperator<Document> of(
+            Console console, String saved, ProgramConsent consent, RunResult now, Interruption interruption)
+            throws IOException {
+        SavedComparison comparison = new SavedComparison(now, interruption);
+        Path file = RecordedRun.file(console, Path.of(saved));
+        try {
+            if (RecordingReplay.isRecording(file)) {
+                comparison.compareResults(
+                        Results.of(RecordingReplay.run(console, file).result().run()));
+                comparison.sentences.add(
+                        "The saved run was live, and this run is its model, so their events differ from the start.");
+            } else {
+                comparison.compare(RecordedRun.read(console, Path.of(saved), consent));
+            }
+        } catch (BrokenRecordException e) {
+            throw new UsageException("'" + saved + "' cannot be used: " + e.getMessage());
+        }
+        return comparison::addTo;
+    }
+
+    private void compare(RecordedRun saved) {
+        Results results = saved.stored().results();
+        if (saved.record().digest().equals(now.digest())) {
+            sentences.add("This run has the same events as the saved run.");
+            if (!results.changedIn(Results.of(now)).isEmpty()) {
+                compareResults(results);
+            }
+            return;
+        }
+        compareResults(results);
+        Digest.Checkpoints.Span span = saved.record().marks().firstDifference(now.marks());
+        Parting parting = Parting.of(events(saved.scenario(), span), events(now.scenario(), span));
+        if (parting.nanos().isPresent() && !interruption.isWanted()) {
+            sentences.add(parting.sentence("the saved run", "this run"));
+            sections.add(Facts.of(
+                    "",
+                    "",
+                    new Facts.Fact(
+                            "partsAtNanos", "", new Value.Time(parting.nanos().getAsLong()))));
+        } else {
+            sentences.add("The runs part after event " + Numbers.grouped(span.after()) + ".");
+        }
+        List<String> causes = saved.stored().origin().causes(saved.scenario());
+        if (!causes.isEmpty()
+                && !ScenarioRun.evaluate(saved.scenario(), interruption)
+                        .digest()
+                        .equals(saved.record().digest())) {
+            sentences.add("Even without a change, the saved run would differ now (" + String.join("; ", causes) + ").");
+        }
+    }
+
+    /** A record contains no events, so the run is repeated, but only as far as the span. */
+    private ImmutableList<TraceEvent> events(Scenario scenario, Digest.Checkpoints.Span span) {
+        EventWindow window = new EventWindow(span.after(), span.upTo());
+        ScenarioRun.evaluate(scenario, window, new StopAfter(span::upTo), interruption);
+        return window.events();
+    }
+
+    private void compareResults(Results saved) {
+        Table.Builder table = Table.titled(
+                "comparison",
+                "Compared with the saved run",
+                Column.words("name", ""),
+                Column.words("", "result"),
+                Column.words("saved", "saved run"),
+                Column.words("now", "this run"));
+        table.row(
+                "verdict",
+                "verdict",
+                saved.shown(Results.Key.of(Results.VERDICT)),
+                now.outcome().toString());
+        ComparedMetrics.of(now, saved, Results.of(now))
+                .leading(METRICS_MAX)
+                .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
+        sections.add(table.build());
+    }
+
+    /** The short answer begins with the comparison, because the answer of a failed run may lose its end to fit the screen. */
+    private Document addTo(Document report) {
+        ImmutableList<String> said = ImmutableList.copyOf(sentences);
+        Answer answer = new Answer(said, ImmutableList.copyOf(sections)).showing(new Paragraphs("", "", said));
+        return new Document(
+                report.title(),
+                report.status(),
+                report.summary(),
+                ImmutableList.<Section>builder()
+                        .add(answer)
+                        .addAll(report.sections())
+                        .addAll(sections)
+                        .build(),
+                report.data(),
+                report.next());
+    }
+}

@@ -1,0 +1,160 @@
+package dsim.scenarios.diagram;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.codec.Schema;
+import dsim.random.Mix;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.EventText;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a run at one instant, as the player's panel shows it. It keeps no history, so its memory does not grow with the run. */
+public final class Moment implements TraceSink {
+
+    /** A message that was sent or received at a time. */
+    record Message(long atNanos, Address from, Address to, Object content) {}
+
+    /** The state of one node. */
+    static final class Node {
+        final String name;
+        final String group;
+        String state = "not started";
+        Appearance look = PLAIN;
+
+        @Nullable
+        Message lastSent;
+
+        @Nullable
+        Message lastReceived;
+
+        /** What the node has last reported, if it runs a program. */
+        String lastReport = "";
+
+        Node(String name, String group) {
+            this.name = name;
+            this.group = group;
+        }
+    }
+
+    private static final Appearance PLAIN = Appearance.of("");
+
+    final long nanos;
+    final Map<String, Node> nodes = new LinkedHashMap<>();
+
+    private final boolean isLive;
+    private final AppearanceRecorder appearances = new AppearanceRecorder();
+
+    /** The copies of each message that have neither arrived nor been dropped. */
+    private final ListMultimap<Long, Message> waiting =
+            MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
+
+    /** A live run does not see every loss, so its messages count as under way only if they arrive later. */
+    private final List<Message> arrivingLater = new ArrayList<>();
+
+    /** Creates the state after all events up to and including an instant. */
+    public Moment(Scenario scenario, boolean isLive, long nanos) {
+        this.isLive = isLive;
+        this.nanos = nanos;
+        appearances.listenTo(scenario);
+        scenario.groups()
+                .forEach(group ->
+                        group.addresses().forEach(node -> nodes.put(node.host(), new Node(node.host(), group.name()))));
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        Node node = nodes.get(event.node().host());
+        if (isLive && event.kind() == TraceEvent.Kind.START) { // what was sent to a node that was down is lost
+            waiting.values().removeIf(message -> message.to().equals(event.node()));
+        }
+        if (event.timeNanos() > nanos) {
+            if (isLive && event.kind() == TraceEvent.Kind.DELIVER) {
+                end(event).ifPresent(arrivingLater::add);
+            }
+            return;
+        }
+        if (node != null) {
+            update(node, event);
+        }
+        for (Map.Entry<Address, Appearance> change : appearances.changesOf(event)) {
+            Node changed = nodes.get(change.getKey().host());
+            if (changed != null) {
+                changed.look = change.getValue();
+            }
+        }
+    }
+
+    private void update(Node node, TraceEvent event) {
+        switch (event.kind()) {
+            case START, RESUME -> node.state = "running";
+            case PAUSE -> node.state = "paused";
+            case CRASH -> {
+                node.state = "down";
+                node.look = PLAIN;
+            }
+            case SEND, DUPLICATE -> {
+                Message message = new Message(event.timeNanos(), event.node(), event.peer(), event.subject());
+                node.lastSent = message;
+                if (nodes.containsKey(event.peer().host())) {
+                    waiting.put(key(event), message);
+                }
+            }
+            case DELIVER -> {
+                node.lastReceived = new Message(event.timeNanos(), event.peer(), event.node(), event.subject());
+                end(event);
+            }
+            case DROP -> end(event);
+            case OBSERVATION ->
+                node.lastReport =
+                        EventText.isOfProgram(event.subject()) ? event.subject().toString() : "";
+            default -> {}
+        }
+    }
+
+    /** No id travels through real sockets, and a caller has a port of its own, so a live run goes by the receiver and the content. */
+    private long key(TraceEvent event) {
+        Address receiver = event.kind() == TraceEvent.Kind.DELIVER ? event.node() : event.peer();
+        return isLive ? Mix.step(receiver.key(), Schema.fingerprintOf(event.subject())) : event.message();
+    }
+
+    /** Removes the copy that arrives or is dropped. Among equal messages, it prefers the copy of the known sender. */
+    private Optional<Message> end(TraceEvent event) {
+        Address sender = event.kind() == TraceEvent.Kind.DELIVER ? event.peer() : event.node();
+        List<Message> copies = waiting.get(key(event));
+        int own = Iterables.indexOf(copies, copy -> copy.from().host().equals(sender.host()));
+        boolean isUnknown = own < 0 && (copies.isEmpty() || nodes.containsKey(sender.host()));
+        return isUnknown ? Optional.empty() : Optional.of(copies.remove(Math.max(0, own)));
+    }
+
+    @Override
+    public void onLostWithConnection(TraceEvent drop) {
+        on(drop);
+    }
+
+    @Override
+    public boolean readsSizes() {
+        return false;
+    }
+
+    /** The messages between the nodes that were sent and have not arrived, the oldest first. */
+    List<Message> underWay() {
+        return ImmutableList.sortedCopyOf(
+                Comparator.comparingLong(Message::atNanos), isLive ? arrivingLater : waiting.values());
+    }
+
+    String nameOf(Address node) {
+        return appearances.nameOf(node);
+    }
+}

@@ -1,0 +1,138 @@
+package dsim.scenarios.narration;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
+import dsim.document.Numbers;
+import dsim.scenarios.run.EventText;
+import dsim.trace.Bookkeeping;
+import dsim.trace.MessageTypes;
+import dsim.trace.Routine;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Describes the messages of some nodes. A broadcast gets one sentence, and {@link Routine} messages are counted after their first sentence. */
+public final class MessageNarrator {
+
+    private static final int CONTENT_MAX = 100;
+    private static final int RECEIVERS_MAX = 8;
+
+    /** The value of a record's field, which may itself be a record or a list. */
+    private static final String FIELD_VALUE = "[^,\\[]*(\\[[^\\[\\]]*])?(?=, |$)";
+
+    private record Habit(String type, TraceEvent.Kind kind) {}
+
+    private final Set<String> nodes;
+    private final ObjLongConsumer<String> output;
+
+    /** How many routine messages have got no sentence. */
+    private final Map<Habit, Long> folded = new LinkedHashMap<>();
+
+    /** The sendings of one message that are not told yet. */
+    private final List<TraceEvent> broadcast = new ArrayList<>();
+
+    /** Creates a narrator that passes each sentence with its time to the output. */
+    public MessageNarrator(Set<String> nodes, ObjLongConsumer<String> output) {
+        this.nodes = nodes;
+        this.output = output;
+    }
+
+    /** Receives the next event of the run. */
+    public void on(TraceEvent event) {
+        if (!isOwnMessage(event)) {
+            return;
+        } else if (continuesBroadcast(event)) {
+            broadcast.add(event.copy());
+            return;
+        }
+        flush();
+        String node = event.node().host();
+        String peer = event.peer().host();
+        String type = MessageTypes.nameOf(event.subject());
+        if (MessageTypes.contentOf(event.subject()) instanceof Routine
+                && folded.compute(new Habit(type, event.kind()), (habit, count) -> count == null ? 0 : count + 1) > 0) {
+            return;
+        }
+        switch (event.kind()) {
+            case SEND -> broadcast.add(event.copy());
+            case DELIVER -> tell(event, node + " receives " + type + " from " + peer);
+            case ACTION -> tell(event, node + " receives the request " + type);
+            default -> tell(event, type + " from " + node + " to " + peer + " is dropped (" + event.reason() + ")");
+        }
+    }
+
+    private boolean isOwnMessage(TraceEvent event) {
+        return switch (event.kind()) {
+            case SEND, DELIVER, ACTION -> nodes.contains(event.node().host());
+            case DROP ->
+                nodes.contains(event.node().host())
+                        || nodes.contains(event.peer().host());
+            default -> false;
+        };
+    }
+
+    private boolean continuesBroadcast(TraceEvent event) {
+        if (broadcast.isEmpty() || event.kind() != TraceEvent.Kind.SEND) {
+            return false;
+        }
+        TraceEvent first = broadcast.get(0);
+        return event.timeNanos() == first.timeNanos()
+                && event.node().equals(first.node())
+                && event.subject().equals(first.subject());
+    }
+
+    /** Tells the last sending, which has waited for further receivers. Call this before printing any other sentence. */
+    public void flush() {
+        if (!broadcast.isEmpty()) {
+            TraceEvent first = broadcast.get(0);
+            int more = broadcast.size() - RECEIVERS_MAX;
+            tell(
+                    first,
+                    first.node().host() + " sends " + MessageTypes.nameOf(first.subject()) + " to "
+                            + broadcast.stream()
+                                    .limit(RECEIVERS_MAX)
+                                    .map(sent -> sent.peer().host())
+                                    .collect(Collectors.joining(", "))
+                            + (more > 0 ? " and " + more + " more" : ""));
+            broadcast.clear();
+        }
+    }
+
+    private void tell(TraceEvent event, String sentence) {
+        String content = Ascii.truncate(content(event), CONTENT_MAX, "…");
+        output.accept(sentence + (content.isEmpty() ? "" : ": " + content), event.timeNanos());
+    }
+
+    /** The fields of a message, without those that its type declares to be bookkeeping. */
+    private static String content(TraceEvent event) {
+        String content = EventText.content(event);
+        if (MessageTypes.contentOf(event.subject()) instanceof Bookkeeping message) {
+            for (String field : message.bookkeepingFields()) {
+                content = content.replaceFirst("(^|, )" + Pattern.quote(field) + "=" + FIELD_VALUE, "");
+            }
+        }
+        return content.replaceFirst("^, ", "");
+    }
+
+    /** Ends the narration with the numbers of the routine messages that it has left out. */
+    public void finish(long nanos) {
+        flush();
+        List<String> counts = new ArrayList<>();
+        Maps.filterValues(folded, count -> count > 0)
+                .forEach((habit, count) -> counts.add(Numbers.grouped(count) + " " + habit.type()
+                        + switch (habit.kind()) {
+                            case SEND -> " sent";
+                            case DROP -> " dropped";
+                            default -> " received";
+                        }));
+        if (!counts.isEmpty()) {
+            output.accept("further routine messages: " + String.join(", ", counts), nanos);
+        }
+    }
+}
