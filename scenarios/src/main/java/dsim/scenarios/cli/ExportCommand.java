@@ -134,7 +134,7 @@ final class ExportCommand implements Callable<Integer> {
         Optional<ResultFile> file = out.map(path -> ResultFile.at(console, path));
         if (format.equals(SCENARIO)) {
             return scenario(file);
-        } else if (isCapture && file.isEmpty()) {
+        } else if (isCapture && file.filter(each -> !each.isStandardOutput()).isEmpty()) {
             throw new UsageException("--format pcapng writes binary data: name a file with --out");
         } else if (!isCapture
                 && !format.equals(OVERLAY)

@@ -13,6 +13,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.Stages;
+import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
@@ -64,6 +65,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "hunt",
         description = "Tries many seeds, and shrinks the first failure.",
+        footer = ChangeOptions.FOOTER,
         mixinStandardHelpOptions = true)
 final class HuntCommand implements Callable<Integer> {
 

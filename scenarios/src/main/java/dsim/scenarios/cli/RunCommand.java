@@ -73,6 +73,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = "Runs a scenario once, and reports its checks and costs.",
+        footer = ChangeOptions.FOOTER,
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
 

@@ -17,6 +17,7 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
@@ -64,6 +65,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sweep",
         description = "Reports means over many seeds, and can vary settings.",
+        footer = ChangeOptions.FOOTER,
         mixinStandardHelpOptions = true)
 final class SweepCommand implements Callable<Integer> {
 
@@ -78,7 +80,7 @@ final class SweepCommand implements Callable<Integer> {
             paramLabel = "PATH=A,B,C",
             description =
                     "Runs with each of these values, such as nodes.p.count=4,8,16 (default: those in the file). Several"
-                            + " options make a grid. --nodes, --loss and --latency also take such lists.")
+                            + " options make a grid. --nodes, --loss, --latency and parameters also take such lists.")
     private List<String> vary = new ArrayList<>();
 
     @Mixin
@@ -172,7 +174,9 @@ final class SweepCommand implements Callable<Integer> {
         Overrides overrides =
                 new Overrides(changed.get().settings(), Optional.of("1"), ImmutableMap.of()).withSet("sweep=");
         for (Map.Entry<String, String> value : values.entrySet()) {
-            overrides = overrides.withSet("--vary " + value.getKey() + "=" + value.getValue());
+            for (String setting : changed.get().inAllGroups(value.getKey() + "=" + value.getValue())) {
+                overrides = overrides.withSet("--vary " + setting);
+            }
         }
         return overrides;
     }

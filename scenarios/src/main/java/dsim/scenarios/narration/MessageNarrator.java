@@ -43,7 +43,7 @@ public final class MessageNarrator {
         this.output = output;
     }
 
-    /** Receives the next event of the run. */
+    /** Receives the next event for which the algorithm has no sentence of its own. */
     public void on(TraceEvent event) {
         if (!isOwnMessage(event)) {
             return;

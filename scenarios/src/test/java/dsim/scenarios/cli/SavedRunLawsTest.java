@@ -3,13 +3,23 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Ascii;
+import dsim.document.SpaceTime;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.Measured;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
+import dsim.trace.TraceEvent;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,10 +62,62 @@ class SavedRunLawsTest {
     @ParameterizedTest
     @MethodSource("smallScenarios")
     void holdFor(String scenario) {
-        String whole = "run " + scenario + " --seed 11 --latency 3ms..9ms";
+        String whole = "run " + scenario + " --seed 11";
         JsonNode saved = json(whole + " --out saved");
 
         assertSameRun(saved, json("run saved"));
         assertSameRun(json(whole + " --loss 2%"), json("run saved --loss 2%"));
+        assertStateOfPage(scenario);
+    }
+
+    /** The instant is that of the middle message, so that something is under way. */
+    private void assertStateOfPage(String name) {
+        Scenario scenario = new ScenarioSource(Shell.in(directory).console())
+                .read(name, Overrides.none().withSeed("11"))
+                .orThrow();
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
+        List<Long> sendings = new ArrayList<>();
+        SpaceTime page = recorder.diagram(ScenarioRun.of(scenario, recorder, event -> {
+            if (event.kind() == TraceEvent.Kind.SEND) {
+                sendings.add(event.timeNanos());
+            }
+        }));
+        long nanos = Math.max(1, sendings.get(sendings.size() / 2));
+
+        JsonNode moment = json("replay saved --until " + nanos + "ns");
+
+        JsonNode looks = new ObjectMapper().valueToTree(page.scene().get("looks"));
+        assertEquals(
+                scenario.groups().stream().mapToInt(Group::size).sum(),
+                moment.get("nodes").size());
+        for (JsonNode node : moment.get("nodes")) {
+            String host = node.get("node").asString();
+            JsonNode changes = looks.get("changes").get(page.nodes().indexOf(host));
+            int past = (int) changes.get("times")
+                    .valueStream()
+                    .filter(time -> time.asLong() <= nanos)
+                    .count();
+            JsonNode look = looks.get("all")
+                    .path(past == 0 ? -1 : changes.get("looks").get(past - 1).asInt());
+            assertEquals(
+                    look.path("label").asString(""),
+                    Ascii.truncate(node.get("label").asString(), 50, "…"),
+                    host);
+            assertEquals(look.path("group").asString(""), node.get("category").asString(), host);
+            assertEquals(
+                    look.has("pointer") ? page.nodes().get(look.get("pointer").asInt()) : "",
+                    node.get("pointsTo").asString(),
+                    host);
+            assertEquals(
+                    page.spans().stream()
+                            .filter(span ->
+                                    span.node().equals(host) && span.fromNanos() <= nanos && nanos < span.toNanos())
+                            .map(SpaceTime.Span::label)
+                            .collect(Collectors.joining(", ")),
+                    node.get("roles").asString(),
+                    host);
+        }
+        Measured inFlight = ScenarioRun.measure(scenario.until(Duration.ofNanos(nanos)), "messages.in-flight");
+        assertEquals(inFlight.value().orElse(0), moment.get("underWay").size());
     }
 }

@@ -66,7 +66,6 @@ class SlipsTest {
         "live run bully-leader-crash --delay 1s, dsim live run bully-leader-crash --latency 1s",
         "run chord-lab --kill n6@40s, dsim run chord-lab --crash n6@40s",
         "run chord-lab --join n6@40s, dsim run chord-lab --set nodes.n6.start=40s",
-        "run bully-leader-crash --probe-every=2s, dsim run bully-leader-crash --set nodes.p.params.probe-every=2s",
         "measure gossip, dsim measure alpha",
         "run lab.py, dsim new python lab",
         "run Lab.java, dsim new java lab",

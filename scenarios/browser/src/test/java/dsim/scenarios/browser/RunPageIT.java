@@ -31,6 +31,15 @@ class RunPageIT extends WithVisitor {
     }
 
     @Test
+    void opensAtTheMomentOfAReplay() throws IOException, InterruptedException {
+        visitor.open(RUN + " --out saved");
+
+        visitor.open("replay saved --until 7s --node p7");
+
+        visitor.sees("drawn().nanos === 7e9 && !drawn().isPlaying && text('.state').startsWith('p7 is down')");
+    }
+
+    @Test
     void thePlayerObeysThePointer() throws IOException, InterruptedException {
         visitor.open(RUN);
 

@@ -24,6 +24,7 @@ import java.nio.file.Path;
  * @param call the invocation of the program, to suggest further commands
  * @param algorithms the algorithms that scenarios can run
  * @param inputs the arguments of the command, and the files that it reads
+ * @param data standard output, even if {@link #withTextOnErr} has redirected {@code out}
  */
 public record Console(
         PrintWriter out,
@@ -35,10 +36,25 @@ public record Console(
         ImmutableMap<String, String> environment,
         Invocation call,
         AlgorithmRegistry algorithms,
-        Inputs inputs) {
+        Inputs inputs,
+        PrintWriter data) {
 
     /** The indentation of continuation lines. */
     private static final int INDENT = 6;
+
+    public Console(
+            PrintWriter out,
+            PrintWriter err,
+            boolean isWatched,
+            Screen screen,
+            Ticker clock,
+            Path directory,
+            ImmutableMap<String, String> environment,
+            Invocation call,
+            AlgorithmRegistry algorithms,
+            Inputs inputs) {
+        this(out, err, isWatched, screen, clock, directory, environment, call, algorithms, inputs, out);
+    }
 
     /** The console of this process. */
     public static Console ofProcess() {
@@ -89,6 +105,11 @@ public record Console(
                 jars.in(call),
                 jars.load(directory),
                 inputs);
+    }
+
+    /** This console for a command that writes a file to standard output, so that nothing else gets into the file. */
+    public Console withTextOnErr() {
+        return new Console(err, err, isWatched, screen, clock, directory, environment, call, algorithms, inputs, data);
     }
 
     /** A report as text for standard output. */

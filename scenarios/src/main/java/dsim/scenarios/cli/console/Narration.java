@@ -147,18 +147,17 @@ public final class Narration implements TraceSink {
             return;
         }
         lastNanos = event.timeNanos();
-        messages.ifPresent(each -> each.on(event));
-        narrator.sentence(event)
-                .or(() -> further.apply(event))
-                .filter(any -> isFollowed(event))
-                .ifPresent(sentence -> {
-                    messages.ifPresent(MessageNarrator::flush);
-                    before.run();
-                    output.print(
-                            event.timeNanos(),
-                            withRealAddresses(sentence).replace('\u00a0', ' '),
-                            narrator.details(event));
-                });
+        Optional<String> told =
+                narrator.sentence(event).or(() -> further.apply(event)).filter(any -> isFollowed(event));
+        if (told.isEmpty()) {
+            messages.ifPresent(each -> each.on(event));
+        }
+        told.ifPresent(sentence -> {
+            messages.ifPresent(MessageNarrator::flush);
+            before.run();
+            output.print(
+                    event.timeNanos(), withRealAddresses(sentence).replace('\u00a0', ' '), narrator.details(event));
+        });
     }
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */

@@ -2,21 +2,27 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.ShortOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that change a scenario: {@code --set}, and its {@linkplain ShortOption short forms}. */
+/** The options that change a scenario: {@code --set}, its {@linkplain ShortOption short forms}, and the {@linkplain ParameterOptions parameters}. */
 public final class ChangeOptions {
+
+    public static final String FOOTER =
+            "Each parameter of the scenario's algorithms is an option too, as in --tries 1.";
 
     /** One use of a short option. */
     record Given(ShortOption option, String value) {
@@ -67,13 +73,27 @@ public final class ChangeOptions {
      * @throws UsageException if an option is invalid, or contradicts another one
      */
     public ChangedScenario of(Console console, ScenarioSource source, String nameOrFile) {
-        return new ChangedScenario(
-                console,
-                source,
-                nameOrFile,
-                set.values(),
-                given(),
-                Objects.requireNonNull(command).commandLine().getCommandSpec().findOption("--vary") != null);
+        CommandLine line = Objects.requireNonNull(command).commandLine();
+        boolean isSweep = Spellings.has(line.getCommandSpec(), "--vary");
+        List<ParameterOptions.Setting> parameters = ParameterOptions.givenTo(line)
+                        .isEmpty()
+                ? List.of()
+                : new ParameterOptions(console, source.merged(nameOrFile, set.overrides(console, Optional.empty())))
+                        .read(line, isSweep);
+        for (ParameterOptions.Setting parameter : parameters) {
+            for (String each : set.values()) {
+                if (parameter.paths().contains(ExpandedOptions.pathOf(each))) {
+                    throw new UsageException(parameter.option() + " contradicts --set " + each + ", so leave one out");
+                }
+            }
+        }
+        return new ChangedScenario(console, source, nameOrFile, set.values(), parameters, given(), isSweep);
+    }
+
+    /** Whether a command has these options. */
+    static boolean areIn(CommandSpec command) {
+        return command.mixins().values().stream()
+                .anyMatch(mixin -> mixin.userObject() instanceof ChangeOptions || areIn(mixin));
     }
 
     /** The short options in the order of the command line, which is also the order of faults at the same time. */

@@ -2,6 +2,7 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.scenarios.cli.console.Console;
@@ -15,6 +16,7 @@ import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.yaml.Diagnostic;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class ChangedScenario {
     private final ExpandedOptions expanded;
     private final List<Expansion> expansions;
     private final List<ShortFault> faults;
+    private final List<ParameterOptions.Setting> parameters;
     private final Set<String> warnings = new LinkedHashSet<>();
 
     ChangedScenario(
@@ -40,13 +43,20 @@ public final class ChangedScenario {
             ScenarioSource source,
             String nameOrFile,
             ImmutableList<String> set,
+            List<ParameterOptions.Setting> parameters,
             List<Given> options,
             boolean isSweep) {
         this.console = console;
         this.source = source;
         this.nameOrFile = nameOrFile;
-        this.set = set;
-        this.expanded = new ExpandedOptions(console, source, nameOrFile, set, options, isSweep);
+        this.parameters = parameters;
+        this.set = Stream.concat(
+                        set.stream(),
+                        parameters.stream()
+                                .filter(each -> !each.isVaried())
+                                .flatMap(each -> each.with(each.values().get(0))))
+                .collect(ImmutableList.toImmutableList());
+        this.expanded = new ExpandedOptions(console, source, nameOrFile, this.set, options, isSweep);
         this.expansions = expanded.expansions();
         this.faults = expanded.faults();
     }
@@ -88,6 +98,12 @@ public final class ChangedScenario {
         ParseResult reading = source.read(nameOrFile, overrides);
         for (Diagnostic problem : reading.problems()) {
             String setting = problem.place().origin().text().replaceFirst("^--\\w+ ", "");
+            for (ParameterOptions.Setting parameter : parameters) {
+                if (parameter.paths().contains(ExpandedOptions.pathOf(setting))) {
+                    throw new UsageException(parameter.option() + " " + String.join(",", parameter.values()) + ": "
+                            + problem.sentence());
+                }
+            }
             for (Expansion expansion : expansions) {
                 if (expansion.values().stream().anyMatch(value -> setting.equals(expansion.path() + "=" + value))) {
                     throw new UsageException(expansion.given() + ": " + problem.sentence());
@@ -149,7 +165,22 @@ public final class ChangedScenario {
 
     /** The arguments that repeat all changes, including those that a sweep varies. */
     public ImmutableList<String> argumentsOfSweep() {
-        return expanded.arguments(Lists.transform(expansions, Expansion::given));
+        return Stream.concat(
+                        expanded.arguments(Lists.transform(expansions, Expansion::given)).stream(),
+                        parameters.stream()
+                                .filter(ParameterOptions.Setting::isVaried)
+                                .flatMap(each -> Stream.of(each.option(), String.join(",", each.values()))))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The settings for one value of a sweep. The grid names a parameter by its first group, and the other groups get the same value. */
+    public List<String> inAllGroups(String setting) {
+        String path = ExpandedOptions.pathOf(setting);
+        return parameters.stream()
+                .filter(each -> each.paths().get(0).equals(path))
+                .findFirst()
+                .map(each -> each.with(setting.substring(path.length() + 1)).toList())
+                .orElse(List.of(setting));
     }
 
     /** Like {@link #arguments()}, for one run of many, which has further settings. */
@@ -165,7 +196,7 @@ public final class ChangedScenario {
     /** The arguments for the settings of one run in a sweep. A value that a short option has varied gets that option again. */
     public ImmutableList<String> argumentsOf(List<String> further) {
         ImmutableList.Builder<String> words = ImmutableList.builder();
-        for (String each : further) {
+        for (String each : Iterables.concat(Lists.transform(further, this::inAllGroups))) {
             String path = ExpandedOptions.pathOf(each);
             words.addAll(
                     expansions.stream().anyMatch(expansion -> expansion.path().equals(path))
@@ -195,12 +226,23 @@ public final class ChangedScenario {
                 varied.put(expansion.path(), expansion.values());
             }
         }
+        for (ParameterOptions.Setting parameter : parameters) {
+            if (!Collections.disjoint(parameter.paths(), ofVary.keySet())) {
+                throw new UsageException(
+                        parameter.option() + " contradicts --vary: both set the same parameter, so leave one out");
+            }
+            parameter.paths().forEach(varied::remove);
+            if (parameter.isVaried()) {
+                varied.put(parameter.paths().get(0), parameter.values());
+            }
+        }
         return ImmutableMap.copyOf(varied);
     }
 
-    /** Whether a short option has several values. */
+    /** Whether a short option or a parameter has several values. */
     public boolean varies() {
-        return expansions.stream().anyMatch(Expansion::isVaried);
+        return expansions.stream().anyMatch(Expansion::isVaried)
+                || parameters.stream().anyMatch(ParameterOptions.Setting::isVaried);
     }
 
     /** Says what each {@code --nodes} has changed, for a report that does not list its overrides. */

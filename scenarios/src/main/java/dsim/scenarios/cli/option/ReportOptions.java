@@ -3,15 +3,19 @@ package dsim.scenarios.cli.option;
 import dsim.document.Document;
 import dsim.document.Listing;
 import dsim.reports.print.CsvPrinter;
+import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options for the formats of a report. An HTML report comes with its data in CSV and JSON files. */
@@ -23,7 +27,10 @@ public final class ReportOptions {
     @Option(names = "--json", description = "Prints one JSON object and nothing else.")
     private boolean json;
 
-    @Option(names = "--csv", paramLabel = "FILE", description = "Writes the data as CSV, with all digits.")
+    @Option(
+            names = "--csv",
+            paramLabel = "FILE",
+            description = "Writes the data as CSV, with all digits; - is standard output.")
     private Optional<Path> csv = Optional.empty();
 
     @Option(
@@ -55,6 +62,16 @@ public final class ReportOptions {
         csv.ifPresent(file -> files.put(ResultFile.at(console, file), CsvPrinter::print));
         html.ifPresent(file -> addPage(console, file, program));
         sections.forEach((file, key) -> files.put(ResultFile.at(console, file), report -> lines(report, key)));
+        if (files.keySet().stream().filter(ResultFile::isStandardOutput).count() > (json ? 0 : 1)) {
+            throw new UsageException("standard output can take only one format: name a file in place of '-'");
+        }
+    }
+
+    /** Whether some arguments ask for the data or the page on standard output. */
+    public static boolean takeStandardOutput(List<String> arguments) {
+        return Stream.of("--csv", "--html")
+                .anyMatch(option -> arguments.contains(option + "=-")
+                        || Collections.indexOfSubList(arguments, List.of(option, "-")) >= 0);
     }
 
     /**
@@ -76,7 +93,10 @@ public final class ReportOptions {
 
     private void addPage(Console console, Path file, PageProgram program) {
         ResultFile page = ResultFile.at(console, file);
-        if (page.name().endsWith(CSV) || page.name().endsWith(JSON)) {
+        if (page.isStandardOutput()) {
+            files.put(page, report -> HtmlPrinter.print(report, program));
+            return;
+        } else if (page.name().endsWith(CSV) || page.name().endsWith(JSON)) {
             throw new UsageException("--html " + file
                     + ": the name must end in .html (the data are written beside it as .csv and .json)");
         }

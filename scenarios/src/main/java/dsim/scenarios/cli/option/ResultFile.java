@@ -51,6 +51,9 @@ public final class ResultFile {
      */
     public static ResultFile at(Console console, Path asked) {
         ResultFile result = new ResultFile(console, asked);
+        if (result.isStandardOutput()) {
+            return result;
+        }
         result.refuseProtected();
         if (isSpecial(result.file)) {
             return result;
@@ -64,6 +67,11 @@ public final class ResultFile {
             throw new UsageException("'" + asked + "' cannot be written: '" + folder + "': permission denied");
         }
         return result;
+    }
+
+    /** Whether the name is {@code -}. Only {@link #write(String)} supports this. */
+    public boolean isStandardOutput() {
+        return asked.toString().equals("-");
     }
 
     private void refuseProtected() {
@@ -157,7 +165,12 @@ public final class ResultFile {
      * @throws UsageException if it cannot be written
      */
     public void write(String content) {
-        write(content.getBytes(StandardCharsets.UTF_8));
+        if (isStandardOutput()) {
+            console.data().print(content);
+            console.data().flush();
+        } else {
+            write(content.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     /** Writes binary content in the same way as {@link #write(String)}. */

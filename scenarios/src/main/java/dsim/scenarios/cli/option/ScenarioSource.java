@@ -19,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,16 +136,22 @@ public final class ScenarioSource {
         try {
             return valid(reading);
         } catch (UsageException e) {
-            throw overrides.set().stream()
-                    .map(set -> set.split("=", 2))
-                    .filter(set -> set.length == 2 && !set[0].contains("."))
-                    .flatMap(set -> SettingGuess.command(
-                            console, nameOrFile, set[0], set[1], List.of("--set", set[0] + "=" + set[1]), false)
-                            .stream())
-                    .findFirst()
-                    .map(command ->
-                            new UsageException("--set needs the whole path of a value:", ImmutableList.of(command)))
-                    .orElse(e);
+            List<String> words = new ArrayList<>(console.inputs().arguments());
+            for (String setting : overrides.set()) {
+                String[] parts = setting.split("=", 2);
+                List<String> written = List.of("--set", setting);
+                if (parts.length == 2 && !parts[0].contains(".") && Collections.indexOfSubList(words, written) >= 0) {
+                    SettingGuess.arguments(console, this, nameOrFile, parts[0], parts[1], false)
+                            .ifPresent(whole -> Spellings.replace(words, written, whole));
+                }
+            }
+            throw words.equals(console.inputs().arguments())
+                    ? e
+                    : new UsageException(
+                            "--set needs the whole path of a value:",
+                            ImmutableList.of(console.call()
+                                    .with(ImmutableList.copyOf(words))
+                                    .toString()));
         }
     }
 
@@ -169,7 +177,7 @@ public final class ScenarioSource {
             return reader.apply(name, folderWith(name, saved.get().yaml().getBytes(StandardCharsets.UTF_8)));
         }
         Path file = console.directory().resolve(nameOrFile);
-        if (nameOrFile.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+        if (isPipe(nameOrFile)) {
             byte[] bytes = piped.computeIfAbsent(
                     nameOrFile,
                     name -> new InputFile(console, name, ResourceLoader.MOST_BYTES >> 20, "expected a scenario")
@@ -183,6 +191,11 @@ public final class ScenarioSource {
         }
         ArgumentHints.refuseOtherKinds(console, nameOrFile, file);
         return InputFile.parsed(nameOrFile, () -> reader.apply(nameOrFile, folder));
+    }
+
+    boolean isPipe(String name) {
+        Path file = console.directory().resolve(name);
+        return name.equals("-") || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
     }
 
     private ResourceLoader folderWith(String name, byte[] content) {

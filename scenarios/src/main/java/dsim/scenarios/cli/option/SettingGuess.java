@@ -4,15 +4,11 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.yaml.Tree;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +27,8 @@ final class SettingGuess {
             "network.loss",
             "duration",
             "stop.at",
+            "until",
+            "stop.at",
             "for",
             "stop.at",
             "time",
@@ -39,45 +37,29 @@ final class SettingGuess {
     private SettingGuess() {}
 
     /**
-     * The command line with a value set at its whole path; empty if no path gives a valid scenario.
+     * The arguments that set a value at its whole path; empty if no path gives a valid scenario.
      *
-     * @param wrong the arguments that the new ones replace
-     * @param mayShorten whether the new arguments may be {@linkplain ShortOption short options}
+     * @param mayShorten whether the arguments may be {@linkplain ShortOption short options}
      */
-    static Optional<String> command(
-            Console console, String scenario, String name, String value, List<String> wrong, boolean mayShorten) {
-        ScenarioSource source = new ScenarioSource(console);
-        List<String> arguments = new ArrayList<>(console.inputs().arguments());
-        int at = Collections.indexOfSubList(arguments, wrong);
-        if (at < 0) {
+    static Optional<List<String>> arguments(
+            Console console, ScenarioSource source, String scenario, String name, String value, boolean mayShorten) {
+        Optional<Scenario> valid = source.read(scenario, Overrides.none()).scenario();
+        if (valid.isEmpty()) {
             return Optional.empty();
         }
-        arguments.subList(at, at + wrong.size()).clear();
-        try {
-            return source.read(scenario, Overrides.none()).scenario().stream()
-                    .flatMap(valid -> candidates(valid, name))
-                    .filter(paths -> !paths.isEmpty()
-                            && source.read(scenario, overrides(paths, value))
-                                    .scenario()
-                                    .isPresent())
-                    .findFirst()
-                    .map(paths -> {
-                        Tree.Mapping written = source.merged(scenario, Overrides.none());
-                        arguments.addAll(
-                                at,
-                                paths.stream()
-                                        .map(path -> mayShorten
-                                                ? ShortOption.arguments(written, path, value)
-                                                : List.of("--set", path + "=" + value))
-                                        .flatMap(List::stream)
-                                        .toList());
-                        return console.call()
-                                .with(ImmutableList.copyOf(arguments))
-                                .toString();
-                    });
-        } catch (UsageException e) {
-            return Optional.empty(); // there is no such scenario
-        }
+        Tree.Mapping written = source.merged(scenario, Overrides.none());
+        return candidates(valid.get(), name, new ParameterOptions(console, written).paths(name))
+                .filter(paths -> !paths.isEmpty()
+                        && source.read(scenario, overrides(paths, value))
+                                .scenario()
+                                .isPresent())
+                .findFirst()
+                .map(paths -> paths.stream()
+                        .map(path -> mayShorten
+                                ? ShortOption.arguments(written, path, value)
+                                : List.of("--set", path + "=" + value))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     private static Overrides overrides(List<String> paths, String value) {
@@ -91,14 +73,11 @@ final class SettingGuess {
      * Where a name may belong, in larger groups first. A parameter changes in all groups that have it, because a client and its server
      * must often agree on it.
      */
-    private static Stream<List<String>> candidates(Scenario scenario, String name) {
+    private static Stream<List<String>> candidates(Scenario scenario, String name, List<String> parameters) {
         List<Group> groups =
                 Lists.reverse(ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups()));
         String key = name.matches("n|nodes|peers|size|clients|members|slaves") ? "count" : name;
-        List<String> parameters = scenario.groups().stream()
-                .filter(group -> hasParameter(group, key))
-                .map(group -> "nodes." + group.name() + ".params." + key)
-                .toList();
+
         return Stream.of(
                         groups.stream()
                                 .filter(group -> name.equals(group.name() + "s"))
@@ -108,11 +87,5 @@ final class SettingGuess {
                         Stream.of(parameters),
                         Stream.ofNullable(SYNONYMS.get(name)).map(path -> List.of(path)))
                 .flatMap(Function.identity());
-    }
-
-    private static boolean hasParameter(Group group, String name) {
-        return !group.runsPrograms()
-                && ConfigSchema.of(group.algorithm().config()).parameters().stream()
-                        .anyMatch(parameter -> parameter.name().equals(name));
     }
 }

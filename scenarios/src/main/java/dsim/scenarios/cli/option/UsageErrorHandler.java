@@ -2,18 +2,23 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Suggestions;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -28,19 +33,77 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
 
     private final Console console;
 
-    public UsageErrorHandler(Console console) {
+    private final ScenarioSource source;
+    private final Function<String, CommandSpec> commands;
+
+    /** Creates a handler that can look into the scenario of a command, and into other commands by their names. */
+    public UsageErrorHandler(Console console, ScenarioSource source, Function<String, CommandSpec> commands) {
         this.console = console;
+        this.source = source;
+        this.commands = commands;
     }
 
     @Override
     public int handleParseException(ParameterException mistake, String[] args) {
         CommandLine command = mistake.getCommandLine();
-        String sentence = mistake instanceof UnmatchedArgumentException unmatched
-                ? unmatched(command, unmatched.getUnmatched().get(0))
-                : sentence(command, String.valueOf(mistake.getMessage()).replaceAll("\\R", " "));
-        Optional<String> remedy = mistake instanceof UnmatchedArgumentException unmatched
-                ? new CommandSuggester(console, command, unmatched.getUnmatched()).find()
-                : Optional.empty();
+        if (!(mistake instanceof UnmatchedArgumentException unmatched)) {
+            return refuse(
+                    command,
+                    sentence(command, String.valueOf(mistake.getMessage()).replaceAll("\\R", " ")),
+                    Optional.empty());
+        }
+        List<String> words = unmatched.getUnmatched();
+        if (!words.get(0).startsWith("-")) {
+            return refuse(
+                    command, unmatched(command, words.get(0)), new CommandSuggester(console, command, words).find());
+        }
+        List<String> unknown = Stream.concat(
+                        Stream.of(words.get(0)), words.stream().filter(word -> word.matches("--.+|-[A-Za-z]")))
+                .map(Spellings::nameOf)
+                .distinct()
+                .toList();
+        Optional<OptionSuggester> suggester = OptionSuggester.of(console, source, command.getCommandSpec());
+        List<String> parameters = suggester
+                .filter(any -> ChangeOptions.areIn(command.getCommandSpec()))
+                .map(OptionSuggester::parameters)
+                .orElse(List.of());
+        return refuse(
+                command,
+                unknownOptions(unknown, ImmutableSet.copyOf(Iterables.concat(options(command), parameters))),
+                suggester
+                        .filter(any -> unknown.stream().allMatch(option -> option.startsWith("--")))
+                        .flatMap(each -> mended(each, command.getCommandSpec(), unknown)));
+    }
+
+    /** Many seeds need {@code sweep}, and a change of a saved run needs {@code run}. */
+    private Optional<String> mended(OptionSuggester suggester, CommandSpec command, List<String> unknown) {
+        List<String> arguments = new ArrayList<>(console.inputs().arguments());
+        CommandSpec meant = command;
+        if (command.name().equals("replay")
+                && unknown.size() == 1
+                && unknown.get(0).matches("--(at|time|to)")) {
+            arguments.replaceAll(word -> word.replaceFirst("^" + unknown.get(0), "--until"));
+        } else if (arguments.get(0).matches("run|replay")) {
+            arguments.set(0, unknown.contains("--seeds") || unknown.contains("--vary") ? "sweep" : "run");
+            meant = commands.apply(arguments.get(0));
+        }
+
+        return suggester
+                .mend(meant, arguments)
+                .map(words -> console.call().with(ImmutableList.copyOf(words)).toString());
+    }
+
+    private static String unknownOptions(List<String> unknown, Collection<String> known) {
+        List<String> nearest = unknown.stream()
+                .flatMap(option -> Suggestions.to(option, known).stream())
+                .toList();
+        return (unknown.size() == 1 ? "unknown option '" : "unknown options '") + String.join("', '", unknown) + "'"
+                + (nearest.size() == unknown.size()
+                        ? ". Did you mean '" + String.join("', '", nearest) + "'?"
+                        : ". Available: " + String.join(", ", known));
+    }
+
+    private int refuse(CommandLine command, String sentence, Optional<String> remedy) {
         if (remedy.isPresent()) {
             return console.refuse(
                     new UsageException(sentence.replaceFirst("\\. .*", "") + ". Try:", ImmutableList.of(remedy.get())));
@@ -57,10 +120,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
     }
 
     private String unmatched(CommandLine command, String word) {
-        if (word.startsWith("-")) {
-            String name = word.replaceFirst("=.*", "");
-            return "unknown option '" + name + "'" + meant(name, options(command));
-        } else if (command.getCommandName().matches("live|serve")) {
+        if (command.getCommandName().matches("live|serve")) {
             return "unknown command '" + word + "'"
                     + ofOtherSide(command, word)
                             .or(() -> beginningWith(command, word))

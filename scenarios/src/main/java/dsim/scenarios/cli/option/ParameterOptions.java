@@ -1,0 +1,213 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import dsim.actor.Address;
+import dsim.document.Command;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.ValueList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The options that set a parameter of the scenario's algorithms, such as {@code --tries 1}. */
+final class ParameterOptions {
+
+    /** Marks the options that {@link #declare} has added. */
+    private static final String KEY = "parameter";
+
+    /** What some algorithms call the two transports. */
+    private static final ImmutableMap<String, String> TRANSPORTS = ImmutableMap.of("tcp", "stream", "udp", "datagram");
+
+    /** One option, with its path in each group. Only a sweep has several values. */
+    record Setting(String option, ImmutableList<String> paths, ImmutableList<String> values) {
+
+        boolean isVaried() {
+            return values.size() > 1;
+        }
+
+        Stream<String> with(String value) {
+            return paths.stream().map(path -> path + "=" + value);
+        }
+    }
+
+    /** The parameter in one group. */
+    private record Place(String algorithm, String path, ParamOption parameter) {}
+
+    private final Console console;
+    private final Tree.Mapping scenario;
+
+    ParameterOptions(Console console, Tree.Mapping scenario) {
+        this.console = console;
+        this.scenario = scenario;
+    }
+
+    /** Lets the parser accept an option. Only the scenario tells whether the option exists. */
+    static void declare(CommandSpec command, String name, boolean hasValue) {
+        command.addOption(OptionSpec.builder(name)
+                .type(hasValue ? String.class : boolean.class)
+                .paramLabel("VALUE")
+                .descriptionKey(KEY)
+                .hidden(true)
+                .build());
+    }
+
+    static List<OptionSpec> givenTo(CommandLine command) {
+        return command.getParseResult().matchedOptions().stream()
+                .filter(ParameterOptions::isDeclared)
+                .toList();
+    }
+
+    static boolean isDeclared(OptionSpec option) {
+        return KEY.equals(option.descriptionKey());
+    }
+
+    /** The paths of a parameter in all groups that have it. */
+    List<String> paths(String name) {
+        return Lists.transform(places(name), Place::path);
+    }
+
+    /** Whether an option sets a parameter. Gossip has {@code seeds} and Chord has {@code join}, but {@code --seeds} and {@code --join n6@40s} mean something else. */
+    boolean has(String option, String value) {
+        return !option.equals("--seeds")
+                && places(option.substring(2)).stream()
+                        .anyMatch(place -> place.parameter().type() != Address.class || !value.contains("@"));
+    }
+
+    /** The options for all parameters of the scenario. */
+    List<String> names() {
+        return places().filter(place -> !place.parameter().declaration().hidden())
+                .map(place -> "--" + place.parameter().name())
+                .distinct()
+                .toList();
+    }
+
+    private List<Place> places(String name) {
+        return places().filter(place -> place.parameter().name().equals(name)).toList();
+    }
+
+    private Stream<Place> places() {
+        return scenario.mappingsIn("nodes").entrySet().stream()
+                .flatMap(group -> group.getValue().text("run").flatMap(console.algorithms()::algorithm).stream()
+                        .flatMap(algorithm -> ParamOption.of(algorithm.config()).stream()
+                                .map(parameter -> new Place(
+                                        algorithm.name(),
+                                        "nodes." + group.getKey() + ".params." + parameter.name(),
+                                        parameter))));
+    }
+
+    /**
+     * Reads the options of a command.
+     *
+     * @throws UnmatchedArgumentException with all options that are no parameters
+     * @throws UsageException if several algorithms have a parameter
+     */
+    List<Setting> read(CommandLine command, boolean isSweep) {
+        List<OptionSpec> given = givenTo(command);
+        List<String> unknown = given.stream()
+                .filter(option -> !has(option.longestName(), ModeOptions.text(option.getValue())))
+                .flatMap(option -> written(option).stream())
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new UnmatchedArgumentException(command, unknown);
+        }
+        refuseAmbiguous(
+                given.stream().filter(option -> algorithms(option).size() > 1).toList());
+        return given.stream().map(option -> setting(option, isSweep)).toList();
+    }
+
+    private List<Place> placesOf(OptionSpec option) {
+        return places(option.longestName().substring(2));
+    }
+
+    private List<String> algorithms(OptionSpec option) {
+        return placesOf(option).stream().map(Place::algorithm).distinct().toList();
+    }
+
+    /** The one or two arguments that have given an option. */
+    private List<String> written(OptionSpec option) {
+        String name = option.longestName();
+        if (option.type() == boolean.class) {
+            return List.of(name);
+        }
+        String value = option.getValue();
+        return console.inputs().arguments().contains(name) ? List.of(name, value) : List.of(name + "=" + value);
+    }
+
+    /** A client and its server must often agree, so the suggested command sets the parameters in all algorithms. */
+    private void refuseAmbiguous(List<OptionSpec> ambiguous) {
+        if (ambiguous.isEmpty()) {
+            return;
+        }
+        List<String> words = new ArrayList<>(console.inputs().arguments());
+        ImmutableList.Builder<String> lines = ImmutableList.builder();
+        for (OptionSpec option : ambiguous) {
+            Spellings.replace(words, written(option), longForm(option, any -> true));
+            algorithms(option)
+                    .forEach(algorithm ->
+                            lines.add("for " + algorithm + ": " + new Command(longForm(option, algorithm::equals))));
+        }
+        throw new UsageException(
+                "several algorithms have " + String.join(" and ", Lists.transform(ambiguous, OptionSpec::longestName))
+                        + ". Choose one, or use the command for all:",
+                lines.add(console.call().with(ImmutableList.copyOf(words)).toString())
+                        .build());
+    }
+
+    private ImmutableList<String> longForm(OptionSpec option, Predicate<String> isAlgorithm) {
+        return placesOf(option).stream()
+                .filter(place -> isAlgorithm.test(place.algorithm()))
+                .flatMap(place -> Stream.of(
+                        "--set", place.path() + "=" + yaml(place.parameter(), text(option, place.parameter()))))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    private Setting setting(OptionSpec option, boolean isSweep) {
+        List<Place> places = placesOf(option);
+        ParamOption parameter = places.get(0).parameter();
+        String text = text(option, parameter);
+        List<String> several =
+                isSweep && !parameter.isList() && parameter.type() != String.class ? ValueList.split(text) : List.of();
+        return new Setting(
+                option.longestName(),
+                ImmutableList.copyOf(Lists.transform(places, Place::path)),
+                (several.size() > 1 ? several.stream().distinct() : Stream.of(text))
+                        .map(value -> yaml(parameter, value))
+                        .collect(ImmutableList.toImmutableList()));
+    }
+
+    private static String text(OptionSpec option, ParamOption parameter) {
+        boolean isFlag = parameter.type() == boolean.class;
+        String text = option.type() == boolean.class && !isFlag
+                ? parameter.declaration().bare()
+                : ModeOptions.text(option.getValue());
+        if (text.isBlank()) {
+            throw new UsageException(option.longestName() + " needs a value: "
+                    + parameter.parameter().doc());
+        }
+        return text;
+    }
+
+    /** As in a live command, a list needs no brackets, and a string needs no quotes. A single address may name a group. */
+    private static String yaml(ParamOption parameter, String text) {
+        if (parameter.isList()) {
+            boolean isWhole = text.startsWith("[")
+                    || parameter.isNone(text)
+                    || parameter.type() == Address.class && !text.contains(",");
+            return isWhole ? text : "[" + text + "]";
+        } else if (parameter.type() == String.class) {
+            return FlowText.scalar(text, true);
+        }
+        String transport = TRANSPORTS.getOrDefault(text, text);
+        return parameter.choices().contains(transport) ? transport : text;
+    }
+}

@@ -1,0 +1,100 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.cli.console.Console;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Prepares the arguments for the parser, so that a word of one command also works in the others. A command's own options always win. */
+public final class Spellings {
+
+    /** An option that stands for another option, in the commands that have a third option. */
+    private record Alias(String word, String meaning, String inCommandsWith) {}
+
+    /** In a search, {@code --for} limits the search and not its runs, so only live commands take {@code --until} for it. */
+    private static final ImmutableList<Alias> ALIASES = ImmutableList.of(
+            new Alias("--nodes", "--sizes", "--sizes"),
+            new Alias("--for", "--until", "--until"),
+            new Alias("--until", "--for", "--record"),
+            new Alias("--out", "--record", "--record"));
+
+    private Spellings() {}
+
+    /** Returns the arguments without aliases. If the command changes a scenario, this declares its unknown options as possible parameters. */
+    public static ImmutableList<String> prepare(Console console, CommandLine root, List<String> arguments) {
+        List<String> words = new ArrayList<>(arguments);
+        CommandSpec command = root.getCommandSpec();
+        int first = 0;
+        while (first < words.size() && command.subcommands().containsKey(words.get(first))) {
+            command = Objects.requireNonNull(command.subcommands().get(words.get(first++)))
+                    .getCommandSpec();
+        }
+        boolean hasScenario = false;
+        for (int i = first; i < words.size() && !words.get(i).equals("--"); i++) {
+            String word = words.get(i);
+            if (!word.startsWith("--")) {
+                hasScenario = true;
+                continue;
+            }
+            String name = meaning(command, nameOf(word));
+            words.set(i, name + word.substring(nameOf(word).length()));
+            boolean isAttached = word.contains("=");
+            boolean mayTakeNext =
+                    !isAttached && i + 1 < words.size() && !words.get(i + 1).startsWith("--");
+            if (!has(command, name) && ChangeOptions.areIn(command)) {
+                ParameterOptions.declare(
+                        command,
+                        name,
+                        isAttached || mayTakeNext && (hasScenario || !isOnlyScenario(console, words, i + 1)));
+            }
+            if (mayTakeNext
+                    && has(command, name)
+                    && command.findOption(name).arity().max() > 0) {
+                i++;
+            }
+        }
+        return ImmutableList.copyOf(words);
+    }
+
+    /** Replaces the first occurrence of some words in a command line. */
+    static void replace(List<String> words, List<String> old, List<String> replacement) {
+        int at = Collections.indexOfSubList(words, old);
+        words.subList(at, at + old.size()).clear();
+        words.addAll(at, replacement);
+    }
+
+    /** The option in a word such as {@code --loss=5%}. */
+    static String nameOf(String word) {
+        return word.split("=", 2)[0];
+    }
+
+    static boolean has(CommandSpec command, String option) {
+        return command.optionsMap().containsKey(option);
+    }
+
+    private static String meaning(CommandSpec command, String name) {
+        return ALIASES.stream()
+                .filter(alias -> alias.word().equals(name)
+                        && !has(command, name)
+                        && has(command, alias.meaning())
+                        && has(command, alias.inCommandsWith()))
+                .map(Alias::meaning)
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** Whether the word after an unknown option is the scenario, as in {@code run --validates bitcoin-lab}, and not the option's value. */
+    private static boolean isOnlyScenario(Console console, List<String> words, int at) {
+        String word = words.get(at);
+        return at == words.size() - 1
+                || words.get(at + 1).startsWith("--")
+                        && (console.algorithms().scenarios().has(word)
+                                || ScenarioSource.isYaml(word)
+                                || new File(console.directory().toAbsolutePath().toFile(), word).isDirectory());
+    }
+}

@@ -1,0 +1,226 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import dsim.scenarios.yaml.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** A saved run can be stopped, followed and changed. The oracles are whole commands and their event logs. */
+class SavedRunTest {
+
+    private static final String RUN = "run bully-leader-crash --seed 3 --latency 10ms";
+    private static final Path RELEASE = Path.of("src/test/resources/releases/0.11.0");
+
+    @TempDir
+    private Path directory;
+
+    private Shell.Said dsim(String command) {
+        return Shell.in(directory).run(command.split(" ", -1));
+    }
+
+    private JsonNode json(String command) {
+        Shell.Said said = dsim(command + " --json");
+        assertTrue(said.out().startsWith("{"), command + ": " + said.err());
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    private String digest(String command) {
+        return json(command).get("digest").asString();
+    }
+
+    private List<JsonNode> log(String record) throws IOException {
+        return Files.readAllLines(directory.resolve(record + "/events.jsonl")).stream()
+                .map(new ObjectMapper()::readTree)
+                .toList();
+    }
+
+    private static List<String> column(JsonNode rows, String field) {
+        return rows.valueStream().map(row -> row.get(field).asString()).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--crash leader@12s", "--nodes 4", "--probe-every 2s", "--until 6s"})
+    void aChangeGivesTheRunOfTheWholeCommand(String change) throws IOException {
+        dsim(RUN + " --out saved");
+        String before = Files.readString(directory.resolve("saved/run.json"));
+
+        String changed = digest("run saved " + change + " --out changed");
+
+        assertEquals(digest(RUN + " " + change), changed);
+        assertEquals(changed, digest("run changed/run.json"));
+        dsim("run saved " + change + " --out saved").assertSays(ExitCode.USAGE);
+        assertEquals(before, Files.readString(directory.resolve("saved/run.json")));
+    }
+
+    @Test
+    void defaultsFollowAChange() {
+        dsim("run bully-leader-crash --set network={} --out saved");
+
+        assertEquals(
+                digest("run bully-leader-crash --set network={} --set network.preset=wan"),
+                digest("run saved --set network.preset=wan"));
+    }
+
+    @Test
+    void aLaterEditOfTheFileDoesNotCount() throws IOException {
+        Path file =
+                Files.writeString(directory.resolve("mine.yaml"), "stop: {at: 2s}\nnodes: {p: {run: bully, count: 3}}");
+        String saved = digest("run mine.yaml --out saved");
+        Files.writeString(file, Files.readString(file).replace('3', '4'));
+
+        assertEquals(saved, digest("run saved"));
+    }
+
+    @Test
+    void comparesTheChangedRun() {
+        JsonNode saved = json(RUN + " --out saved");
+
+        JsonNode now = json("run saved --crash leader@12s");
+
+        assertEquals(12_000_000_000L, now.get("partsAtNanos").asLong());
+        assertEquals("election.messages", now.at("/comparison/1/name").asString());
+        assertEquals(saved.at("/metrics/election.messages/value"), now.at("/comparison/1/saved"));
+        assertEquals(now.at("/metrics/election.messages/value"), now.at("/comparison/1/now"));
+        assertFalse(json("run saved").has("comparison"));
+        assertEquals(
+                "clock.error",
+                json("diff cristian-lab --change seed=2")
+                        .at("/metrics/0/metric")
+                        .asString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sweep saved --seeds 1..2",
+                "hunt saved --seeds 1..2",
+                "explore saved --bound 0",
+                "check saved",
+                "export saved --seed 2 --format mermaid",
+                "replay saved --against saved"
+            })
+    void otherCommandsTakeIt(String command) {
+        dsim("run ring-process-five-starts --out saved");
+
+        dsim(command).assertSays(ExitCode.OK);
+    }
+
+    @Test
+    void refusesProgramsWithoutConsentAndAModifiedRecord() throws IOException {
+        Files.copy(RELEASE.resolve("files/exchange/run.json"), directory.resolve("programs.json"));
+        Files.writeString(
+                directory.resolve("edited.json"),
+                Files.readString(RELEASE.resolve("files/cristian-lab/run.json")).replace("tries: 8", "tries: 7"));
+
+        for (String command : List.of("run", "sweep", "hunt", "explore", "live run")) {
+            dsim(command + " programs.json").assertSays(ExitCode.USAGE, "--run-programs");
+            dsim(command + " edited.json").assertSays(ExitCode.USAGE, "modified");
+        }
+        dsim("replay edited.json --until 1s").assertSays(ExitCode.USAGE, "modified");
+    }
+
+    @Test
+    void takesALiveRecording() throws IOException {
+        Files.copy(RELEASE.resolve("recordings/live-run.rec"), directory.resolve("live.rec"));
+        dsim("export live.rec --format scenario --out model.yaml");
+
+        assertEquals(digest("run model.yaml --loss 5%"), digest("run live.rec --loss 5%"));
+        assertEquals(
+                List.of("", "", "leader"),
+                column(json("replay live.rec --until 100ms").get("nodes"), "roles"));
+        dsim("replay live.rec --node p1").assertSays(ExitCode.OK, "p1 receives Coordinator from p3");
+        dsim("replay live.rec --until 1h").assertSays(ExitCode.USAGE, "ends at");
+    }
+
+    @Test
+    void showsTheStateAtAMoment() throws IOException {
+        dsim(RUN + " --out saved --log json");
+        long events = log("saved").stream()
+                .filter(event -> event.get("at").asLong() <= 5_000_000_000L)
+                .count();
+
+        JsonNode atCrash = json("replay saved --until 5s");
+
+        assertEquals(
+                "leader",
+                json("replay saved --until 4.999s").at("/nodes/6/roles").asString());
+        assertEquals("down", atCrash.at("/nodes/6/state").asString());
+        assertEquals(0, atCrash.get("failed").size());
+        dsim("replay saved --until 5s").assertSays(ExitCode.OK, " " + events + " of ");
+        dsim("replay saved --until 46s").assertSays(ExitCode.USAGE, "45.000 s");
+        dsim("replay saved --node p9").assertSays(ExitCode.USAGE, "p9");
+    }
+
+    @Test
+    void aCheckFailsOnlyFromItsMomentOn() {
+        JsonNode check = json(RUN + " --partition p1@10s+10s --set faults=[] --out saved")
+                .get("checks")
+                .valueStream()
+                .filter(each -> !each.get("holds").asBoolean())
+                .min(Comparator.comparingLong(each -> each.get("at").asLong()))
+                .orElseThrow();
+        long nanos = check.get("at").asLong();
+
+        assertEquals(
+                0,
+                json("replay saved --until " + (nanos - 1) + "ns").get("failed").size());
+        assertEquals(
+                check.get("name"), json("replay saved --until " + nanos + "ns").at("/failed/0"));
+    }
+
+    @Test
+    void summarizesALargeGroup() {
+        dsim(RUN + " --nodes 30 --until 3s --out saved");
+
+        dsim("replay saved --until 2s --brief").assertSays(ExitCode.OK, "p30 running and leader", "29 of p running");
+    }
+
+    @Test
+    void followsANodeAndCountsItsRoutine() throws IOException {
+        Shell.Said run = dsim(RUN + " --node p3 --out saved --log json");
+        Multiset<String> received = log("saved").stream()
+                .filter(event -> event.path("node").asString("").equals("p3")
+                        && event.get("kind").asString().equals("deliver"))
+                .map(event -> event.get("type").asString())
+                .collect(ImmutableMultiset.toImmutableMultiset());
+
+        for (Shell.Said said : List.of(run, dsim("replay saved --node p3"))) {
+            assertEquals(
+                    received.count("Ok"),
+                    said.out()
+                            .lines()
+                            .filter(line -> line.contains("receives Ok"))
+                            .count());
+            said.assertSays(ExitCode.OK, " " + (received.count("ProbeAnswer") - 1) + " ProbeAnswer received");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cristian-lab", "bitcoin-tampered-unvalidated"})
+    void exportsAShippedScenarioWithItsComments(String name) throws IOException {
+        String shipped = TextFile.decodeLenient(
+                Shell.in(directory).console().algorithms().scenarios().read(name + ".yaml"));
+
+        dsim("export " + name + " --format scenario --out mine.yaml");
+
+        assertEquals(digest("run " + name + " --until 1s"), digest("run mine.yaml --until 1s"));
+        assertTrue(Files.readAllLines(directory.resolve("mine.yaml"))
+                .containsAll(shipped.lines().filter(line -> line.contains("#")).toList()));
+    }
+}
