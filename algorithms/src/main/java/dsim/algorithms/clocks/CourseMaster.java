@@ -1,29 +1,19 @@
 package dsim.algorithms.clocks;
 
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Multiset;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
-import dsim.algorithms.clocks.ClockObservation.Discarded;
-import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
-import dsim.algorithms.clocks.ClockObservation.Suspicion;
-import dsim.algorithms.clocks.CourseMessage.AddSeconds;
-import dsim.algorithms.clocks.CourseMessage.AskOffset;
 import dsim.algorithms.clocks.CourseMessage.ClockReport;
 import dsim.algorithms.clocks.CourseMessage.Connected;
 import dsim.algorithms.clocks.CourseMessage.OffsetReport;
-import dsim.algorithms.clocks.CourseMessage.SetTo;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -66,45 +56,13 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
                     hidden = true)
             boolean countOnce) {}
 
-    private static final Duration NOTICEABLE = Duration.ofSeconds(1);
-    private static final String CROSSED = "its report does not show the last correction yet";
-
-    /** No clock gains more than a tenth of the time that passes. */
-    private static final int DRIFT_SHARE = 10;
-
-    /** A time of day that the master has sent, and the master's uptime at that moment. */
-    private record SentTime(Instant time, Duration at) {
-
-        /** Whether a clock that was set to this time can have shown a reading by now. */
-        boolean explains(Instant reading, Duration uptime) {
-            Duration since = uptime.minus(at);
-            return !reading.isBefore(time) && !reading.isAfter(time.plus(since).plus(since.dividedBy(DRIFT_SHARE)));
-        }
-    }
-
     private final Config config;
     private final Context<CourseMessage, Timer> context;
     private final ClockDiscipline<Timer> clock;
-    private final Set<Address> slaves = new LinkedHashSet<>();
-    private final Map<Address, Duration> offsets = new LinkedHashMap<>();
+    private final Map<Address, ConnectedSlave> slaves = new LinkedHashMap<>();
 
-    /** The correction sent to each slave since its last report. */
-    private final Map<Address, Duration> corrections = new LinkedHashMap<>();
-
-    /** How many corrections a slave has ignored. Once may be a report that was under way. */
-    private final Map<Address, Integer> ignored = new HashMap<>();
-
-    /** The times that were sent to slaves, until a report shows that they have arrived. */
-    private final Map<Address, SentTime> unconfirmed = new HashMap<>();
-
-    /** The slaves of which a report was discarded since they last confirmed a time. */
-    private final Set<Address> excused = new HashSet<>();
-
-    /** Second dialect: each slave, once for each question that it has not answered yet. */
-    private final Multiset<Address> asked = HashMultiset.create();
-
-    /** The unanswered questions that were asked before a correction. TCP keeps the order, so their answers arrive first. */
-    private final Multiset<Address> askedTooEarly = HashMultiset.create();
+    /** The slaves whose offsets count in the next round, in the order of their reports. */
+    private final Set<ConnectedSlave> reported = new LinkedHashSet<>();
 
     public CourseMaster(GroupContext<Config> group, Context<CourseMessage, Timer> context) {
         this.config = group.config();
@@ -122,90 +80,38 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
     @Override
     public void onMessage(Address from, CourseMessage message) {
         if (message instanceof Connected) {
-            slaves.add(from);
-        } else if (message instanceof ClockReport report) {
-            onReport(from, report.clock());
-        } else if (message instanceof OffsetReport report) {
-            onAnswer(from, Duration.ofSeconds(report.seconds()));
+            slave(from);
+        } else if (message instanceof ClockReport report && slave(from).acceptReport(report.clock())) {
+            reported.add(slave(from));
+        } else if (message instanceof OffsetReport answer
+                && slave(from).acceptAnswer(Duration.ofSeconds(answer.seconds()))) {
+            reported.add(slave(from));
         }
     }
 
-    private void ask(Address slave) {
-        asked.add(slave);
-        context.send(slave, new AskOffset(context.now()));
-    }
-
-    private void onAnswer(Address slave, Duration offset) {
-        asked.remove(slave);
-        if (askedTooEarly.remove(slave)) {
-            context.emit(new Discarded(slave, CROSSED));
-        } else {
-            onOffset(slave, offset);
-        }
-    }
-
-    /**
-     * A report that crosses its correction repeats a difference that the last round has counted, so the master discards it. If further
-     * reports lack the correction too, the slave has not applied it, and they count.
-     */
-    private void onReport(Address slave, Instant reading) {
-        SentTime sent = unconfirmed.get(slave);
-        if (sent == null || sent.explains(reading, context.uptime())) {
-            unconfirmed.remove(slave);
-            excused.remove(slave);
-        } else if (excused.add(slave)) {
-            context.emit(new Discarded(slave, CROSSED));
-            return;
-        }
-        onOffset(slave, Duration.between(context.now(), reading));
-    }
-
-    private void onOffset(Address slave, Duration offset) {
-        slaves.add(slave);
-        offsets.put(slave, offset);
-        context.emit(new OffsetSeen(slave, offset));
-        Duration correction = corrections.remove(slave);
-        if (correction != null
-                && correction.abs().compareTo(NOTICEABLE) > 0
-                && !isApplied(correction, offset)
-                && ignored.merge(slave, 1, Integer::sum) == 2) {
-            context.emit(new Suspicion(slave, "does not apply the corrections"));
-        }
-    }
-
-    /** Whether a slave has applied its correction: its clock is now close to this one. */
-    private static boolean isApplied(Duration correction, Duration offset) {
-        return offset.abs().compareTo(correction.abs().dividedBy(2)) < 0;
+    /** The slave at an address. A new slave is registered. */
+    private ConnectedSlave slave(Address address) {
+        return slaves.computeIfAbsent(
+                address, any -> new ConnectedSlave(address, config.format().dialect(), context));
     }
 
     @Override
     public void onDisconnect(Address slave, DisconnectReason why) {
-        slaves.remove(slave);
-        offsets.remove(slave);
-        corrections.remove(slave);
-        ignored.remove(slave);
-        unconfirmed.remove(slave);
-        excused.remove(slave);
-        asked.setCount(slave, 0);
-        askedTooEarly.setCount(slave, 0);
+        reported.remove(slaves.remove(slave));
     }
 
     private void round() {
         context.setTimer(Timer.ROUND, config.every());
-        if (!offsets.isEmpty()) {
-            Duration mean = average();
-            offsets.forEach((slave, offset) -> corrections.put(slave, mean.minus(offset)));
-            offsets.forEach((slave, offset) -> context.send(
-                    slave,
-                    config.format().dialect() == CourseFormat.Dialect.ASK
-                            ? new AddSeconds(mean.minus(offset).toSeconds())
-                            : new SetTo(context.now().plus(mean))));
+        if (!reported.isEmpty()) {
+            Duration mean =
+                    average(reported.stream().map(ConnectedSlave::offset).toList());
+            reported.forEach(slave -> slave.correctTo(mean));
             if (config.average() == Average.CORRECT) {
                 if (config.countOnce()) {
-                    expectCrossingReports(mean);
+                    reported.forEach(slave -> slave.expectCrossingReports(mean));
                 }
                 clock.correct(mean);
-                offsets.clear();
+                reported.clear();
             }
         }
         if (config.format().dialect() == CourseFormat.Dialect.ASK) {
@@ -213,25 +119,15 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
         }
     }
 
-    private void expectCrossingReports(Duration mean) {
-        offsets.forEach((slave, offset) -> {
-            if (config.format().dialect() == CourseFormat.Dialect.REPORT) {
-                unconfirmed.put(slave, new SentTime(context.now().plus(mean), context.uptime()));
-            } else if (!offset.isZero()) {
-                askedTooEarly.setCount(slave, asked.count(slave));
-            }
-        });
-    }
-
-    private Duration average() {
+    private Duration average(List<Duration> offsets) {
         return switch (config.average()) {
             case CORRECT ->
                 ClockAverage.mean(ImmutableList.<Duration>builder()
-                        .addAll(offsets.values())
+                        .addAll(offsets)
                         .add(Duration.ZERO)
                         .build());
-            case MASTER_LEFT_OUT -> ClockAverage.mean(offsets.values());
-            case SIGN_REVERSED -> ClockAverage.mean(offsets.values()).negated();
+            case MASTER_LEFT_OUT -> ClockAverage.mean(offsets);
+            case SIGN_REVERSED -> ClockAverage.mean(offsets).negated();
         };
     }
 
@@ -239,7 +135,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
     public void onTimer(Timer timer) {
         switch (timer) {
             case ROUND -> round();
-            case ASK -> slaves.forEach(this::ask);
+            case ASK -> slaves.values().forEach(ConnectedSlave::ask);
             case SAMPLE -> clock.sample();
             case SLEW -> clock.slew();
         }
