@@ -8,7 +8,6 @@ import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
-import dsim.algorithms.gossip.lab.Dialect.Habit;
 import dsim.algorithms.gossip.lab.LabMessage.Accept;
 import dsim.algorithms.gossip.lab.LabMessage.Connect;
 import dsim.algorithms.gossip.lab.LabMessage.DeadNode;
@@ -17,9 +16,7 @@ import dsim.algorithms.gossip.lab.LabMessage.Gossip;
 import dsim.algorithms.gossip.lab.LabMessage.LivenessReply;
 import dsim.algorithms.gossip.lab.LabMessage.LivenessRequest;
 import dsim.algorithms.gossip.lab.LabMessage.NewLink;
-import dsim.algorithms.gossip.lab.LabMessage.Opinion;
 import dsim.algorithms.gossip.lab.LabMessage.PeerList;
-import dsim.algorithms.gossip.lab.LabMessage.Register;
 import dsim.algorithms.gossip.lab.LabMessage.Say;
 import dsim.algorithms.gossip.lab.LabMessage.Suspicion;
 import dsim.algorithms.gossip.protocol.Attachment;
@@ -34,15 +31,9 @@ import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.algorithms.gossip.protocol.RumourId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * A peer of the assignment. It registers with more than half of the seeds, merges their lists, connects to other peers, originates
@@ -51,8 +42,7 @@ import java.util.function.Function;
  * <p>Source: the assignment on gossip networks as published programs solve it. It speaks the configured {@link Dialect}, and answers
  * other peers in theirs.
  *
- * <p>Departures, so that it can join programs that depart from the handout: a peer that does not answer a request for a link is a
- * neighbour if it accepts connections, and so is one that has never answered a liveness request.
+ * <p>The allowances for programs that depart from the handout are in {@link LinkRequests}, {@link Neighbourhood} and {@link Neighbour}.
  */
 public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
 
@@ -85,55 +75,21 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     /** The maximum length of the message list; the oldest entries are removed first. */
     private static final int MESSAGE_LIST_MAX = 100_000;
 
-    private static final class Neighbour {
-        private Dialect dialect;
-
-        /** Whether only its connection is known, not its address. */
-        private final boolean isAnonymous;
-
-        private boolean isAwaited;
-        private boolean isUnreachable;
-        private boolean hasAnswered;
-        private int misses;
-
-        private Neighbour(Dialect dialect, boolean isAnonymous) {
-            this.dialect = dialect;
-            this.isAnonymous = isAnonymous;
-        }
-    }
-
     private final Config config;
     private final Context<LabMessage, Timer> context;
     private final Outbox outbox;
     private final Irregularities irregularities;
     private final Form form;
 
-    /** All seeds, in the order in which they are asked. */
-    private final ImmutableList<Address> order;
+    private final SeedRegistration registration;
+    private final Neighbourhood neighbours;
+    private final LinkRequests links;
 
-    /** The seeds that have not answered yet. */
-    private final Set<Address> asked = new LinkedHashSet<>();
-
-    /** The seeds that have refused a connection. */
-    private final Set<Address> unreachable = new HashSet<>();
-
-    /** The seeds that list this peer. */
-    private final Set<Address> seeds = new LinkedHashSet<>();
-
-    /** The union of their lists, without the peers that were tried. */
+    /** The union of the seeds' lists, without the peers that were tried. */
     private final KnownPeers known = new KnownPeers();
 
-    /** Peers with an open request for a link. */
-    private final Set<Address> requested = new LinkedHashSet<>();
-
-    private final Map<Address, Neighbour> neighbours = new LinkedHashMap<>();
-
-    /** The peers that have introduced themselves, by their connections. */
-    private final Map<Address, Address> introduced = new HashMap<>();
-
     private final Set<String> messageList = new LinkedHashSet<>();
-    private int requests;
-    private boolean isRegistered;
+
     private boolean hasJoined;
     private int wanted;
     private int originated;
@@ -144,33 +100,33 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         this.outbox = new Outbox(context);
         this.irregularities = new Irregularities(context);
         this.form = new Form(config.dialect(), "");
-        this.order = context.random("seeds").shuffled(config.bootstrap().seeds());
+        this.registration = new SeedRegistration(config, context, outbox);
+        this.neighbours = new Neighbourhood(context, outbox, irregularities, this::onNewLink);
+        this.links = new LinkRequests(config, context, outbox, irregularities, neighbours, this::connect);
     }
 
     @Override
     public void onStart() {
-        register();
+        registration.register();
     }
 
     @Override
     public void onMessage(Address from, LabMessage message) {
         irregularities.check(from, message);
         if (message instanceof Gossip gossip) {
-            onGossip(introduced.getOrDefault(from, from), gossip);
+            onGossip(neighbours.admitSender(from, gossip), gossip);
         } else if (message instanceof LivenessRequest request) {
-            onLivenessRequest(from, request);
+            neighbours.reply(from, request);
         } else if (message instanceof LivenessReply reply) {
-            onAlive(neighbours.containsKey(from) ? from : reply.reachablePeer(from));
+            neighbours.onReply(from, reply);
         } else if (message instanceof PeerList list) {
             onPeerList(from, list);
         } else if (message instanceof Connect connect) {
-            onConnect(from, connect);
+            neighbours.accept(from, connect);
         } else if (message instanceof Accept) {
-            onAccept(from);
+            links.onAccept(from);
         } else if (message instanceof Suspicion suspicion) {
-            Neighbour suspect = neighbours.get(suspicion.peer());
-            boolean isAlive = suspect != null && !suspect.isUnreachable && suspect.misses == 0;
-            context.send(from, new Opinion(suspicion.form(), suspicion.peer(), isAlive, context.self()));
+            neighbours.giveOpinion(from, suspicion);
         } else if (message instanceof Say) {
             originate();
         }
@@ -179,8 +135,8 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     @Override
     public void onTimer(Timer timer) {
         switch (timer) {
-            case SEED_TIMEOUT -> register();
-            case CONNECT_TIMEOUT -> ImmutableList.copyOf(requested).forEach(this::onUnanswered);
+            case SEED_TIMEOUT -> registration.register();
+            case CONNECT_TIMEOUT -> links.onTimeout();
             case NEXT_MESSAGE -> onNextMessage();
             case LIVENESS_CHECK -> checkLiveness();
             case LIVENESS_TIMEOUT -> onLivenessTimeout();
@@ -190,92 +146,37 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     @Override
     public void onDisconnect(Address node, DisconnectReason reason) {
         boolean isReachable = reason == DisconnectReason.CLOSED || reason == DisconnectReason.RESET;
-        Neighbour neighbour = neighbours.get(node);
-        if (neighbour != null && neighbour.isAnonymous) {
-            neighbours.remove(node);
-        } else if (neighbour != null) {
-            neighbour.isUnreachable = !isReachable || neighbour.dialect.has(Habit.KEEPS_CONNECTIONS);
-        }
-        if (requested.contains(node)) {
-            if (isReachable) {
-                onUnanswered(node);
-            } else {
-                requested.remove(node);
-                connectFurther();
-            }
-        }
-        introduced.remove(node);
+        neighbours.onDisconnect(node, isReachable);
+        links.onDisconnect(node, isReachable);
         context.close(node);
         outbox.onDisconnect(node);
-        if (!isReachable && order.contains(node)) {
-            onSeedUnreachable(node);
+        if (!isReachable && registration.isSeed(node)) {
+            registration.onUnreachable(node);
         }
     }
 
     // ---- registration
 
-    /** Registers with as many seeds as are missing. Seeds that have not answered come last. */
-    private void register() {
-        if (!asked.isEmpty()) {
-            context.emit(new GossipObservation.SeedsUnresponsive(asked.size()));
-            asked.clear();
-        }
-        for (int i = 0;
-                i < order.size()
-                        && seeds.size() + asked.size() < config.bootstrap().quorum();
-                i++) {
-            registerWithNext();
-        }
-        context.setTimer(Timer.SEED_TIMEOUT, config.detection().answerWithin());
-    }
-
-    private void registerWithNext() {
-        Address seed = order.get(requests++ % order.size());
-        if (!seeds.contains(seed) && asked.add(seed)) {
-            if (!unreachable.contains(seed)) {
-                context.emit(new LabObservation.Registering(seed));
-            }
-            outbox.finish(seed);
-            outbox.send(seed, new Register(form, context.self()));
-        }
-    }
-
-    private void onSeedUnreachable(Address seed) {
-        if (unreachable.add(seed)) {
-            context.emit(new LabObservation.SeedUnreachable(seed));
-        }
-        if (asked.remove(seed) && requests < order.size()) {
-            registerWithNext();
-        }
-    }
-
     private void onPeerList(Address seed, PeerList list) {
-        if (!order.contains(seed)) {
+        if (!registration.isSeed(seed)) {
             return;
         }
-        outbox.finish(seed);
-        asked.remove(seed);
-        seeds.add(seed);
-        ImmutableList<PeerEntry> others =
-                list.peers().stream().filter(peer -> !isSelf(peer.address())).collect(ImmutableList.toImmutableList());
+        boolean wasRegistered = registration.hasQuorum();
+        registration.onAnswer(seed);
+        ImmutableList<PeerEntry> others = list.peers().stream()
+                .filter(peer -> !neighbours.isSelf(peer.address()))
+                .collect(ImmutableList.toImmutableList());
         context.emit(new LabObservation.ListReceived(
                 seed, others.stream().map(PeerEntry::address).collect(ImmutableList.toImmutableList())));
-        neighbours.keySet().forEach(link -> reportLink(seed));
-        if (!isRegistered) {
+        neighbours.all().forEach(link -> reportLink(seed));
+        if (!wasRegistered) {
             known.unite(others);
-            isRegistered = seeds.size() >= config.bootstrap().quorum();
-            if (isRegistered) {
+            if (registration.hasQuorum()) {
                 context.cancelTimer(Timer.SEED_TIMEOUT);
                 wanted = config.attachment().wanted(known.size());
                 connect();
             }
         }
-    }
-
-    /** A peer that listens on all interfaces is listed with one of them. */
-    private boolean isSelf(Address peer) {
-        Address self = context.self();
-        return peer.equals(self) || self.host().equals(LabMessage.UNKNOWN_HOST) && peer.port() == self.port();
     }
 
     // ---- links
@@ -285,66 +186,14 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         int missing = Math.min(Math.max(0, wanted - neighbours.size()), known.size());
         if (missing == 0) {
             onConnected();
-            return;
-        }
-        for (Address peer : known.take(config.attachment().choose(known, missing, context.random("attachment")))) {
-            if (config.dialect().texts().has(Connect.class)) {
-                requested.add(peer);
-                outbox.send(peer, new Connect(form, context.self()));
-            } else {
-                addNeighbour(peer, config.dialect(), false);
-            }
-        }
-        connectFurther();
-    }
-
-    private void connectFurther() {
-        if (requested.isEmpty()) {
-            context.cancelTimer(Timer.CONNECT_TIMEOUT);
-            connect();
         } else {
-            context.setTimer(Timer.CONNECT_TIMEOUT, config.detection().answerWithin());
+            links.request(known.take(config.attachment().choose(known, missing, context.random("attachment"))));
         }
     }
 
-    private void onConnect(Address from, Connect connect) {
-        Address peer = connect.reachablePeer(from);
-        Dialect dialect = connect.form().dialect();
-        if (dialect.has(Habit.KEEPS_CONNECTIONS)) {
-            introduced.put(from, peer);
-            outbox.onGreeting(from);
-        } else {
-            context.send(from, new Accept(connect.form().reply()));
-        }
-        if (!isSelf(peer)) {
-            addNeighbour(peer, dialect, false);
-        }
-    }
-
-    private void onAccept(Address peer) {
-        outbox.finish(peer);
-        if (requested.remove(peer)) {
-            addNeighbour(peer, config.dialect(), false);
-            connectFurther();
-        }
-    }
-
-    /** A peer accepts connections, but does not answer the request for a link. */
-    private void onUnanswered(Address peer) {
-        if (config.dialect().texts().has(Accept.class)) {
-            irregularities.report(peer.toString(), "does not answer requests for a link, and gets messages anyway");
-        }
-        onAccept(peer);
-    }
-
-    private void addNeighbour(Address peer, Dialect dialect, boolean isAnonymous) {
-        Neighbour known = neighbours.putIfAbsent(peer, new Neighbour(dialect, isAnonymous));
-        if (known != null) {
-            known.dialect = dialect;
-            return;
-        }
+    private void onNewLink(Address peer) {
         context.emit(new GossipObservation.NeighboursAdded(ImmutableList.of(new PeerId(peer, 0))));
-        seeds.forEach(this::reportLink);
+        registration.seeds().forEach(this::reportLink);
     }
 
     private void reportLink(Address seed) {
@@ -377,7 +226,7 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         Gossip gossip = config.dialect().texts().gossip(form, time(), context.self(), ++originated);
         remember(gossip.text());
         context.emit(new GossipObservation.Originated(id(gossip)));
-        forward(context.self(), gossip);
+        neighbours.forward(context.self(), gossip);
     }
 
     private String time() {
@@ -400,14 +249,9 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     }
 
     private void onGossip(Address from, Gossip gossip) {
-        Dialect dialect = gossip.form().dialect();
-        if (dialect.has(Habit.KEEPS_CONNECTIONS) && !dialect.texts().has(Connect.class)) {
-            addNeighbour(from, dialect, !neighbours.containsKey(from));
-        }
         if (remember(gossip.text())) {
-            String sender = neighbours.containsKey(from) ? from.toString() : from.host();
-            context.emit(new LabObservation.GossipReceived(id(gossip), sender, gossip.text()));
-            forward(from, gossip);
+            context.emit(new LabObservation.GossipReceived(id(gossip), neighbours.nameOf(from), gossip.text()));
+            neighbours.forward(from, gossip);
         }
     }
 
@@ -419,76 +263,20 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         return messageList.add(text);
     }
 
-    /** Neighbours of one dialect get the same object, so that the simulator computes its size and its fingerprint only once. */
-    private void forward(Address from, Gossip gossip) {
-        Map<Dialect, Gossip> copies = new EnumMap<>(Dialect.class);
-        Function<Dialect, Gossip> copy =
-                dialect -> new Gossip(new Form(dialect, ""), gossip.text(), gossip.peer(), gossip.number());
-        neighbours.forEach((peer, neighbour) -> {
-            if (!peer.equals(from)) {
-                outbox.send(peer, copies.computeIfAbsent(neighbour.dialect, copy));
-            }
-        });
-    }
-
     // ---- liveness
 
     private void checkLiveness() {
         String time = time();
-        neighbours.forEach((peer, neighbour) -> {
-            if (neighbour.isAwaited) {
-                outbox.finish(peer);
-            }
-            neighbour.isAwaited = true;
-            neighbour.isUnreachable = false;
-            outbox.send(peer, new LivenessRequest(new Form(neighbour.dialect, ""), time, context.self()));
-        });
+        neighbours.all().forEach(neighbour -> neighbour.requestLiveness(time, context.self()));
         context.setTimer(Timer.LIVENESS_TIMEOUT, config.detection().countAfter());
         config.detection().livenessEvery().ifPresent(every -> context.setTimer(Timer.LIVENESS_CHECK, every));
     }
 
-    private void onLivenessRequest(Address from, LivenessRequest request) {
-        Dialect dialect = request.form().dialect();
-        Address peer = request.reachablePeer(from);
-        LivenessReply reply = new LivenessReply(
-                request.form().reply(), request.time(), request.peer().host(), context.self());
-        if (dialect.has(Habit.REPLIES_APART)) {
-            outbox.send(peer, reply);
-            context.close(from);
-            addNeighbour(peer, dialect, false); // such peers send no request for a link
-        } else {
-            context.send(from, reply);
-        }
-    }
-
-    private void onAlive(Address peer) {
-        Neighbour neighbour = neighbours.get(peer);
-        if (neighbour != null) {
-            neighbour.isAwaited = false;
-            neighbour.hasAnswered = true;
-            neighbour.misses = 0;
-        }
-        outbox.finish(peer);
-    }
-
     private void onLivenessTimeout() {
-        for (Map.Entry<Address, Neighbour> entry : ImmutableList.copyOf(neighbours.entrySet())) {
-            Neighbour neighbour = entry.getValue();
-            if (neighbour.isAwaited) {
-                if (!neighbour.hasAnswered) { // the connection of others stays open for a late answer
-                    outbox.finish(entry.getKey());
-                }
-                if (neighbour.isUnreachable || neighbour.hasAnswered) {
-                    neighbour.misses++;
-                } else {
-                    neighbour.misses = 0;
-                    irregularities.report(
-                            entry.getKey().toString(),
-                            "does not answer liveness requests, and is alive as long as it accepts connections");
-                }
-                if (neighbour.misses == config.detection().misses()) {
-                    declareDead(entry.getKey());
-                }
+        for (Neighbour neighbour : neighbours.all()) {
+            neighbour.onTimeout();
+            if (neighbour.misses() == config.detection().misses()) {
+                declareDead(neighbour.address());
             }
         }
     }
@@ -497,6 +285,6 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
         outbox.finish(peer);
         neighbours.remove(peer);
         context.emit(new GossipObservation.DeclaredDead(new PeerId(peer, 0)));
-        seeds.forEach(seed -> outbox.send(seed, new DeadNode(form, peer, time(), context.self())));
+        registration.seeds().forEach(seed -> outbox.send(seed, new DeadNode(form, peer, time(), context.self())));
     }
 }
