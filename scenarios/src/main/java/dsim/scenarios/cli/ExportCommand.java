@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import com.google.common.collect.Sets;
-import dsim.document.GraphDiagram;
 import dsim.document.Numbers;
 import dsim.reports.graph.DiagramGraphs;
 import dsim.scenarios.cli.console.Console;
@@ -221,10 +220,7 @@ final class ExportCommand implements Callable<Integer> {
             throw new UsageException(
                     "--format overlay writes the overlay at the end; for another time, use --set stop.at=TIME");
         }
-        return execute(named, scenario -> {}, event -> {}).sections().stream()
-                .filter(GraphDiagram.class::isInstance)
-                .map(section -> DiagramGraphs.alive((GraphDiagram) section))
-                .findFirst()
+        return DiagramGraphs.aliveIn(execute(named, scenario -> {}, event -> {}).sections())
                 .orElseThrow(() -> new UsageException(
                         "'" + run + "' has no overlay. Programs need a watch rule with 'link' for one; --format graphml"
                                 + " writes who sent messages to which node"));

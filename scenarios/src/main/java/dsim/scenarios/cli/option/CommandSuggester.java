@@ -41,7 +41,7 @@ final class CommandSuggester {
         return switch (command.getCommandSpec().qualifiedName()) {
             case "dsim", "dsim live" -> isScenario() ? replacing(at, at, "run") : Optional.empty();
             case "dsim measure" -> valuesToFit().or(this::study);
-            case "dsim measure alpha" -> valuesToFit().or(this::redirection);
+
             default -> redirection().or(this::joinedAddress);
         };
     }
