@@ -63,10 +63,7 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
 
     @Override
     public void onStart() {
-        boolean isLate = context.restoredState().isPresent() || electorate.startsLate(self);
-        if (config.options().electIfLate()) {
-            context.persist(self);
-        }
+
         context.emit(new Joined(self, electorate.order()));
         if (config.initialLeader() == InitialLeader.HIGHEST) {
             Optional<ProcessId> assumed = electorate.initialLeaderOf(self);
@@ -75,7 +72,7 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
             } else if (electorate.startsLast(self)) {
                 elect(); // an earlier election would be lost at a gap in the ring
             }
-        } else if (config.options().elects(isLate)) {
+        } else if (config.options().elects(electorate.startsLate(self))) {
             elect();
         }
     }

@@ -88,9 +88,10 @@ public final class StuckElection implements ReportObserver {
         return leadership.statuses().stream()
                 .filter(followed -> member.leader().get().equals(followed.self()) && !followed.leads())
                 .findFirst()
-                .map(followed ->
-                        name + " relies on " + followed.node().host() + (followed.up() ? "" : ", which is down")
-                                + ", and without 'probe-every' it never checks its leader.");
+                .flatMap(followed -> followed.isLive()
+                        ? newest.map(winner -> name + " has missed " + winner + "'s announcement.")
+                        : Optional.of(name + " relies on " + followed.node().host() + ", which is "
+                                + (followed.up() ? "paused" : "down") + ". Without 'probe-every', it never notices."));
     }
 
     private Answer unnoticedCrash() {

@@ -71,7 +71,7 @@ final class StopFormat {
         /** The end of a run with these nodes. A script that would be cut off lengthens the run by its own length. */
         Stop with(List<Group> groups, Optional<NetworkPlan> network) {
             if (stop.latest().isPresent()) {
-                Duration earliest = stop.at().orElseThrow().plus(StartsBy.delay(startsBy, groups));
+                Duration earliest = stop.at().orElseThrow().plus(StartsBy.delayOfEnd(startsBy, groups));
                 return new Stop(
                         Optional.of(Comparators.min(earliest, stop.latest().get())), stop.maxEvents(), stop.latest());
             }

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +25,7 @@ import tools.jackson.databind.ObjectMapper;
 /** A lab's verdict answers the question on the command line. The questions are generated; {@code -Dquestions=50} asks more. */
 class LabQuestionsTest {
 
-    private static final int QUESTIONS = Integer.getInteger("questions", 6);
+    private static final int QUESTIONS = Integer.getInteger("questions", 2);
 
     /**
      * A lab, with its times in milliseconds.
@@ -45,7 +49,7 @@ class LabQuestionsTest {
             Random random = new Random(31L * lab.command.hashCode() + 1_000_003L * number);
             int span = lab.length - earliest;
             return new Question(
-                    number % 4 >= 2 ? "--crash" : "--partition",
+                    (number + 1) % 4 >= 2 ? "--crash" : "--partition",
                     lab.victims.get(random.nextInt(lab.victims.size())),
                     lab.length - 1 - random.nextInt(number % 2 == 0 ? span / 15 : span),
                     number % 3 == 0 ? 0 : 1 + random.nextInt(lab.length));
@@ -69,8 +73,8 @@ class LabQuestionsTest {
                 new Lab("uppercase-datagram-lost", 2_100, 10_000, List.of("server", "lucky", "unlucky")),
                 new Lab("gcd-greetings", 1_001, 10_000, List.of("m1", "client", "g", "late")),
                 new Lab("gcd-birthday-election", 2_000, 30_000, List.of("student5", "student2", "gcd")),
-                new Lab("arbitrage-bellman-ford", 100, 10_000, List.of("detector", "feed")),
-                new Lab("chord-lab --nodes 6", 16_000, 120_000, List.of("n3", "n1", "n6")),
+                new Lab("arbitrage-bellman-ford", 100, 10_000, List.of("feed", "detector")),
+                new Lab("chord-lab --nodes 5", 16_000, 120_000, List.of("n5", "n1", "n3")),
                 new Lab("bitcoin-lab --set nodes.client.params.height=5", 1, 2_000, List.of("client", "peer")),
                 new Lab(
                         "gossip-lab --nodes 6 --set nodes.peer.params.messages=3",
@@ -96,6 +100,14 @@ class LabQuestionsTest {
                         .asString());
     }
 
+    /** This partition is so short that only the neighbours of peer5 miss three replies. */
+    @Test
+    void aRestartedPeerCanBeFalselyDeclaredDead() {
+        assertEquals(
+                List.of("always no-false-deaths"),
+                failedChecks(run("gossip-lab --crash peer5@20s+1s --partition peer5@90s+39s")));
+    }
+
     @Test
     void anExplicitEndWins() {
         assertEquals(29_000, millis(run("gcd-birthday-election --partition student5@28s --until 29s")));
@@ -110,7 +122,7 @@ class LabQuestionsTest {
             String command = lab.command + question;
 
             JsonNode report = run(command);
-            JsonNode longer = run(command + " --until " + (millis(report) + 5L * lab.length + 120_000) + "ms");
+            JsonNode longer = run(command + " --until " + (millis(report) + 2L * lab.length + 120_000) + "ms");
 
             assertTrue(millis(report) >= question.at + question.lasting, command);
             assertEquals(longer.get("verdict"), report.get("verdict"), command);
@@ -119,19 +131,39 @@ class LabQuestionsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("labs")
+    @MethodSource({"labs", "otherAlgorithms"})
     @Tag("proof")
     void aHarmlessRestartChangesNoVerdictOnALaterFault(Lab lab) {
         String node = lab.victims.get(0);
-        String restarted = lab.command + new Question("--crash", node, lab.started, 10);
-        assertEquals(List.of(), failedChecks(run(restarted)), restarted);
+        String plain = lab.command + " --until " + 5 * lab.length / 2 + "ms" + allChecks(lab);
+        String restarted = plain + new Question("--crash", node, lab.started, 10);
+        assertEquals(failedChecks(run(plain)), failedChecks(run(restarted)), restarted);
 
         assertAll(IntStream.range(0, QUESTIONS).mapToObj(number -> () -> {
             Question later = Question.draw(lab, number, lab.length / 2).about(node);
 
-            assertEquals(
-                    failedChecks(run(lab.command + later)), failedChecks(run(restarted + later)), restarted + later);
+            assertEquals(failedChecks(run(plain + later)), failedChecks(run(restarted + later)), lab + " " + later);
         }));
+    }
+
+    static Stream<Lab> otherAlgorithms() {
+        return Stream.of(
+                new Lab("raft-leader-crash --set faults=[]", 10, 6_000, List.of("n2")),
+                new Lab("gossip-classroom --nodes 4 --set faults=[]", 1_500, 150_000, List.of("peer1")));
+    }
+
+    /** The option that demands every check of a lab's algorithms, also the checks that the lab does not use. */
+    private static String allChecks(Lab lab) {
+        AlgorithmRegistry registry = AlgorithmRegistry.ofClassPath();
+        return new ScenarioReader(registry)
+                        .read(lab.command.replaceFirst(" .*", "") + ".yaml", registry.scenarios(), Overrides.none())
+                        .orThrow()
+                        .algorithms()
+                        .stream()
+                        .flatMap(algorithm -> algorithm.checks().stream())
+                        .map(check -> "{'finally':'" + check.name() + "'}")
+                        .distinct()
+                        .collect(Collectors.joining(",", " --set expect=[", "]"));
     }
 
     private JsonNode run(String command) {

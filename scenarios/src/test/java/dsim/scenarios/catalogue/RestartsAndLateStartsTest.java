@@ -56,6 +56,12 @@ class RestartsAndLateStartsTest {
         WorkedExample.of(directory, RING, change).hasVerdict("fail").prints(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource({"gcd-birthday-election, student3, 29999ms", "chord-lab, n5, 119999ms"})
+    void aLabWaitsForANodeThatStartsJustBeforeItsEnd(String lab, String node, String start) {
+        WorkedExample.of(directory, lab, "nodes." + node + ".start=" + start).hasVerdict("pass");
+    }
+
     @Test
     void endlessProbesNeedAnEndRatherThanAHigherLimit() {
         WorkedExample.of(directory, RING, "nodes.p.params.probe-every=1s", "stop.max-events=1000")

@@ -124,11 +124,12 @@ public final class ChangedScenario {
         return reading;
     }
 
-    /** Warns of each added fault that comes after the time at which an option stops the run. */
+    /** Warns of each added fault that begins or ends after the time at which an option stops the run. */
     public void warnOfFaultsAfter(Duration end) {
         faults.stream()
-                .filter(fault -> FaultPlan.begin(fault).compareTo(end) > 0)
+                .filter(fault -> FaultPlan.end(fault).compareTo(end) > 0)
                 .forEach(fault -> warn("the run ends at " + FaultPlan.text(end) + ", before "
+                        + (FaultPlan.begin(fault).compareTo(end) > 0 ? "" : "the end of ")
                         + fault.option().flag() + " " + fault.text()));
     }
 
