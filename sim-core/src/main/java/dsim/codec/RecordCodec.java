@@ -78,7 +78,9 @@ final class RecordCodec extends Schema {
         this.type = type;
         this.components = components;
         this.constructor = constructor;
-        this.hasherFactory = hasherFactory;
+        boolean isUnhashed = Unhashed.class.isAssignableFrom(type);
+        this.hasherFactory = isUnhashed ? null : hasherFactory;
+        this.hasher = isUnhashed ? (state, value) -> state : null;
         this.variableComponents = components.stream()
                 .filter(each -> !each.schema().hasFixedSize())
                 .toArray(Component[]::new);
