@@ -13,6 +13,7 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +46,7 @@ import java.util.Optional;
  *   <li>{@code dropped}: Bytes arrive that do not form a valid message. Fields: {@code connection}, {@code what}, {@code size},
  *       {@code why}.
  *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}, and for a {@link DisconnectCause} also {@code cause}
- *       and {@code detail}.
+ *       and {@code detail}, and perhaps {@code retryAfter} in seconds.
  *   <li>{@code packet}: A datagram arrives. Fields: {@code peer}, {@code hex}.
  *   <li>{@code unsent}: A datagram could not be sent. Fields: {@code peer}, {@code why}.
  *   <li>{@code timer}: A timer fires. Timers are numbered in the order in which the node sets them. Fields: {@code number}.
@@ -67,6 +68,7 @@ final class StepJson {
     private static final String DOES = "does";
     private static final String CAUSE = "cause";
     private static final String DETAIL = "detail";
+    private static final String RETRY_AFTER = "retryAfter";
     private static final ImmutableMap<String, Class<?>> INPUTS =
             Maps.uniqueIndex(Arrays.asList(Input.class.getPermittedSubclasses()), StepJson::name);
 
@@ -105,6 +107,9 @@ final class StepJson {
             optional.ifPresent(present -> put(object, name, present));
         } else if (value instanceof DisconnectCause cause) {
             object.put(CAUSE, cause.kind().name()).put(DETAIL, cause.detail());
+            if (!cause.retryAfter().isZero()) {
+                object.put(RETRY_AFTER, cause.retryAfter().toSeconds());
+            }
         } else if (value instanceof ByteString bytes) {
             object.put(name, bytes.toHex());
         } else if (value instanceof Enum<?> constant) {
@@ -151,7 +156,8 @@ final class StepJson {
             return Optional.empty();
         }
         DisconnectCause.Kind kind = (DisconnectCause.Kind) value(object, CAUSE, DisconnectCause.Kind.class);
-        return Optional.of(new DisconnectCause(kind, JsonReader.text(object, DETAIL)));
+        long seconds = object.containsKey(RETRY_AFTER) ? JsonReader.number(object, RETRY_AFTER, Integer.MAX_VALUE) : 0;
+        return Optional.of(new DisconnectCause(kind, JsonReader.text(object, DETAIL), Duration.ofSeconds(seconds)));
     }
 
     private static Object value(Map<?, ?> object, String name, Class<?> type) throws BrokenRecordException {
