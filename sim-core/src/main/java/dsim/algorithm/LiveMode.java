@@ -156,6 +156,11 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.dialectPort;
     }
 
+    /** Internal: the parameters that an argument {@linkplain Builder#shorthand stands for}; none for an ordinary value. */
+    public ImmutableMap<String, String> shorthand(String argument) {
+        return parts.shorthand.apply(argument);
+    }
+
     public boolean isIpv4Only() {
         return parts.isIpv4Only;
     }
@@ -214,6 +219,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
                 ImmutableMap.builder();
         private Optional<DialectPort> dialectPort = Optional.empty();
+        private Function<String, ImmutableMap<String, String>> shorthand = argument -> ImmutableMap.of();
         private boolean isIpv4Only;
         private boolean isAnnouncingAddress;
         private Predicate<C> isSharingHost = config -> false;
@@ -296,6 +302,16 @@ public final class LiveMode<C extends Record, M, O extends Record> {
          */
         public Builder<C, M, O> dialectPort(String dialect, int reserved) {
             dialectPort = Optional.of(new DialectPort(dialect, reserved));
+            return this;
+        }
+
+        /**
+         * Internal: lets an argument stand for values of other parameters, as the name of a service stands for its URL and protocol.
+         *
+         * @param parameters returns no values for an ordinary argument; the user reads its {@link IllegalArgumentException}
+         */
+        public Builder<C, M, O> shorthand(Function<String, ImmutableMap<String, String>> parameters) {
+            shorthand = parameters;
             return this;
         }
 

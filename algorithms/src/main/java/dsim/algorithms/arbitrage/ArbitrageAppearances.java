@@ -11,9 +11,12 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.algorithms.pricefeed.Currency;
+import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
 import dsim.algorithms.pricefeed.FeedMessage;
-import dsim.algorithms.pricefeed.Quote;
+import dsim.algorithms.pricefeed.Pair;
+import dsim.algorithms.pricefeed.Ticker;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -48,7 +51,9 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         Address node = event.node();
         Object subject = event.subject();
         if (event.kind() == TraceEvent.Kind.DELIVER && subject instanceof FeedMessage.Quotes message) {
-            return learn(message.quotes()) ? ImmutableMap.copyOf(ring()) : ImmutableMap.of();
+            return learn(Lists.transform(message.quotes(), quote -> new Pair(quote.base(), quote.in())));
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && subject instanceof Prices prices) {
+            return learn(Lists.transform(prices.tickers(), Ticker::pair));
         } else if (subject instanceof BellmanFordWork work) {
             return ImmutableMap.copyOf(rounds(work));
         } else if (subject instanceof CycleFound cycle) {
@@ -81,7 +86,7 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
                     quotes.inForce() > 0
                             ? detector(node, "")
                             : detector(node, ", old quotes").wrong("its latest quotes had all expired"));
-        } else if (subject instanceof FeedSilent) {
+        } else if (subject instanceof FeedSilent || subject instanceof Interrupted) {
             return ImmutableMap.of(
                     node,
                     detector(node, ", no quotes").group("receives no quotes").news(node.host() + " misses the quotes"));
@@ -136,16 +141,16 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
                         step -> BellmanFordWork.text(-StrictMath.log(step.rate().doubleValue()))));
     }
 
-    /** Returns whether a currency is new. */
-    private boolean learn(List<Quote> quotes) {
+    /** Returns the ring if a currency is new. */
+    private ImmutableMap<Address, Appearance> learn(List<Pair> pairs) {
         int known = currencies.size();
-        for (Quote quote : quotes) {
+        for (Pair pair : pairs) {
             if (currencies.size() < QUOTED_MAX) {
-                currencies.add(quote.base());
-                currencies.add(quote.in());
+                currencies.add(pair.base());
+                currencies.add(pair.in());
             }
         }
-        return currencies.size() > known;
+        return currencies.size() > known ? ImmutableMap.copyOf(ring()) : ImmutableMap.of();
     }
 
     private boolean isFinder(Address node) {

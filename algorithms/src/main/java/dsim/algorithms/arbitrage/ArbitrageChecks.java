@@ -8,6 +8,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.Reason;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.check.Trigger;
@@ -134,6 +135,7 @@ final class ArbitrageChecks {
             if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof QuotesReceived) {
                 waiting.remove(event.node());
             } else if (event.subject() instanceof FeedSilent
+                    || event.subject() instanceof Interrupted
                     || event.subject() instanceof SubscriptionSent sent && sent.why() == Reason.FIRST) {
                 detectors.add(event.node());
                 waiting.add(event.node());

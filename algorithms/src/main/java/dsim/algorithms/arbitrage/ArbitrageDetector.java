@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.DisconnectReason;
+import dsim.algorithms.arbitrage.ArbitrageObservation.BestTriangle;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
@@ -19,11 +21,15 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
 import dsim.algorithms.arbitrage.QuoteBoard.Change;
 import dsim.algorithms.arbitrage.QuoteBoard.Outcome;
 import dsim.algorithms.arbitrage.QuoteBoard.Update;
+import dsim.algorithms.arbitrage.exchange.ExchangeSession;
 import dsim.algorithms.pricefeed.Currency;
+import dsim.algorithms.pricefeed.ExchangeMessage;
 import dsim.algorithms.pricefeed.FeedMessage;
 import dsim.algorithms.pricefeed.FeedMessage.Quotes;
 import dsim.algorithms.pricefeed.FeedMessage.Subscribe;
+import dsim.algorithms.pricefeed.Pair;
 import dsim.algorithms.pricefeed.Quote;
+import dsim.algorithms.pricefeed.Ticker;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +38,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Subscribes to a price feed and reports each arbitrage opportunity once: when it is found, in trading direction, and when it
@@ -45,6 +53,8 @@ import java.util.Objects;
  * is renewed periodically. After a silence the detector subscribes again and accepts any timestamps, since the feed may have
  * restarted.
  *
+ * <p>On an exchange, an {@link ExchangeSession} keeps up the subscription, and a price stands until it is replaced or withdrawn.
+ *
  * <p>Known limits: ages depend on the clock. A clock that is fast drops valid quotes, one that is slow keeps expired ones.
  * Quotes are not authenticated.
  */
@@ -55,7 +65,11 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         /** The feed has been silent for too long. */
         SILENCE_TIMEOUT,
         /** The oldest quote expires. */
-        QUOTE_EXPIRY
+        QUOTE_EXPIRY,
+        /** The connection to an exchange is open. */
+        CONNECTED,
+        /** The session with an exchange looks after its connection. */
+        TICK
     }
 
     private static final long HOUR_MICROS = 3_600_000_000L;
@@ -63,24 +77,40 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     private final ArbitrageConfig config;
     private final Context<FeedMessage, Timer> context;
     private final QuoteBoard board;
+    private final Optional<ExchangeSession<Timer>> session;
     private final Map<ImmutableList<Currency>, Duration> foundAt = new LinkedHashMap<>();
     private Duration heardAt = Duration.ZERO;
     private Duration silenceAfter;
     private boolean isSilent;
+    private long triangleSecond;
     private long feedMicros = Long.MIN_VALUE;
     private Duration feedMicrosAt = Duration.ZERO;
 
     public ArbitrageDetector(ArbitrageConfig config, Context<FeedMessage, Timer> context) {
         this.config = config;
         this.context = context;
-        this.board = new QuoteBoard(config.rules(), config.search(), config.beyondRounding());
+        this.board = new QuoteBoard(config);
+        this.session = config.source()
+                .filter(any -> config.isOnExchange())
+                .map(server -> new ExchangeSession<>(
+                        config.market(),
+                        server,
+                        config.silenceAfter(),
+                        context,
+                        new ExchangeSession.Timers<>(Timer.CONNECTED, Timer.TICK),
+                        new Tickers()));
         this.silenceAfter = config.silenceAfter();
     }
 
     @Override
     public void onStart() {
         heardAt = context.uptime();
-        subscribe(Reason.FIRST);
+        if (session.isPresent()) {
+            context.emit(new SubscriptionSent(config.source().orElseThrow(), Reason.FIRST));
+            session.get().connect();
+        } else {
+            subscribe(Reason.FIRST);
+        }
     }
 
     private void subscribe(Reason why) {
@@ -99,6 +129,35 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     public void onMessage(Address from, FeedMessage message) {
         if (message instanceof Quotes quotes) {
             onQuotes(quotes);
+        } else if (message instanceof ExchangeMessage ofExchange) {
+            session.ifPresent(it -> it.onMessage(ofExchange));
+        }
+    }
+
+    @Override
+    public void onDisconnect(Address peer, DisconnectReason reason) {
+        session.ifPresent(it -> it.onDisconnect(reason));
+    }
+
+    /** Searches after each change of an exchange's prices. */
+    private final class Tickers implements ExchangeSession.Listener {
+        private final ExchangeBook book = new ExchangeBook(board);
+
+        @Override
+        public void onPrices(List<Ticker> tickers) {
+            long now = Math.max(0, nowMicros());
+            int entered = 0;
+            for (Ticker ticker : tickers) {
+                entered += book.put(ticker, now) ? 1 : 0;
+            }
+            context.emit(new QuotesReceived(entered, 0, 0, 0, tickers.size() - entered));
+            search(board::update);
+        }
+
+        @Override
+        public void onLost(List<Pair> pairs) {
+            pairs.forEach(pair -> book.put(Ticker.withdrawn(pair), Math.max(0, nowMicros())));
+            search(board::update);
         }
     }
 
@@ -157,6 +216,11 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
             case RENEWAL -> subscribe(Reason.RENEWAL);
             case SILENCE_TIMEOUT -> onSilence();
             case QUOTE_EXPIRY -> update(nowMicros());
+            case CONNECTED -> session.orElseThrow().onConnected();
+            case TICK -> {
+                session.orElseThrow().onTick();
+                reportBestTriangle();
+            }
         }
     }
 
@@ -169,11 +233,11 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         subscribe(Reason.SILENCE);
     }
 
-    private void update(long now) {
+    private void search(Supplier<ImmutableList<Update>> changes) {
         boolean wasReached = board.isLimitReached();
         boolean hadGivenUp = board.hasGivenUp();
         boolean hadWork = board.firstWork().isPresent();
-        ImmutableList<Update> updates = board.update(now);
+        ImmutableList<Update> updates = changes.get();
         if (!hadWork) {
             board.firstWork().ifPresent(context::emit);
         }
@@ -186,6 +250,22 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         if (board.hasGivenUp() && !hadGivenUp) {
             context.emit(new LongCyclesGivenUp());
         }
+        if (config.hasFee()) {
+            reportBestTriangle();
+        }
+    }
+
+    private void reportBestTriangle() {
+        long second = context.uptime().toSeconds();
+        if (second != triangleSecond) {
+            triangleSecond = second;
+            board.triangles().reset();
+        }
+        board.triangles().better().map(BestTriangle::new).ifPresent(context::emit);
+    }
+
+    private void update(long now) {
+        search(() -> board.update(now));
         board.nextExpiry()
                 .ifPresentOrElse(
                         last -> context.setTimer(Timer.QUOTE_EXPIRY, justAfter(last, now)),

@@ -13,6 +13,9 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.FellBehind;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.PairsChosen;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
@@ -46,9 +49,13 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             })
             .on(
                     CycleEnded.class,
-                    (node, ended) ->
-                            node + " reports the end of " + ended.cycle().route() + " after " + seconds(ended.lasted())
-                                    + (ended.isStale() ? ": a quote expired" : ": no longer profitable"))
+                    (node, ended) -> node + " reports the end of "
+                            + ended.cycle().route() + " after " + seconds(ended.lasted()) + ": " + cause(ended))
+            .on(PairsChosen.class, (node, chosen) -> node + " follows " + Numbers.counted(chosen.count(), "pair"))
+            .on(
+                    Interrupted.class,
+                    (node, gap) -> node + " has no prices: " + gap.cause().description() + "; it connects again in "
+                            + gap.retryIn().toSeconds() + " s")
             .on(
                     LimitReached.class,
                     (node, limit) -> node + " tracks " + limit.followed()
@@ -69,6 +76,7 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
     private final Map<Address, Integer> expiredInARow = new HashMap<>();
     private final Map<Address, ClockWarning> clocks = new HashMap<>();
     private final Set<Address> behindFeed = new HashSet<>();
+    private final Set<Address> lagging = new HashSet<>();
 
     /** If quotes have been in time before, then expired quotes come from a delay, and not from the clocks. */
     private final Set<Address> hadFreshQuotes = new HashSet<>();
@@ -94,6 +102,8 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             return Optional.of(
                     event.node().host() + " receives timestamps that are " + ClockWarning.amount(ahead.millis())
                             + " ahead of its clock, so cycles may be false (see --clock feed)");
+        } else if (event.subject() instanceof FellBehind behind && lagging.add(event.node())) {
+            return Optional.of(event.node().host() + " has fallen " + seconds(behind.lag()) + " behind the feed");
         } else if (event.subject() instanceof FeedSilent && !waiting.add(event.node())) {
             return Optional.empty();
         } else if (event.subject() instanceof QuotesReceived received) {
@@ -119,11 +129,25 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
             for (Step step : found.cycle().steps()) {
                 BigDecimal got = step.exchange(amount);
                 lines.add("  " + digits(amount) + " " + step.from() + " × " + digits(step.rate()) + " = " + digits(got)
-                        + " " + step.to() + (step.isInverse() ? ", as 1 / " + digits(step.price()) : ""));
+                        + " " + step.to() + origin(step));
                 amount = got;
             }
         }
         return lines.build();
+    }
+
+    private static String origin(Step step) {
+        if (step.fee().share() > 0) {
+            return " (" + step.source() + ", less the fee)";
+        }
+        return step.isPurchase() ? ", as 1 / " + digits(step.price()) : "";
+    }
+
+    private static String cause(CycleEnded ended) {
+        if (!ended.isStale()) {
+            return "no longer profitable";
+        }
+        return ended.cycle().isExact() ? "a price was withdrawn or lost" : "a quote expired";
     }
 
     static String digits(BigDecimal number) {

@@ -69,4 +69,7 @@ public sealed interface ArbitrageObservation extends Observation {
 
     /** So many cycles gain less than the tolerance that the search may from now on miss a long cycle just above it. */
     record LongCyclesGivenUp() implements ArbitrageObservation {}
+
+    /** The best cycle of three exchanges so far in the current second, whether it pays or not. */
+    record BestTriangle(Cycle cycle) implements ArbitrageObservation {}
 }

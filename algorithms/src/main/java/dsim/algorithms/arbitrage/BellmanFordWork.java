@@ -7,6 +7,7 @@ import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
+import dsim.trace.Captioned;
 
 /**
  * How Bellman–Ford found a detector's first cycle. For a large graph, the lists contain only a part of the work.
@@ -26,7 +27,7 @@ public record BellmanFordWork(
         ImmutableList<Currency> currencies,
         ImmutableList<Round> rounds,
         Exchange relaxable)
-        implements Observation {
+        implements Observation, Captioned {
 
     private static final int DECIMALS = 5;
 
@@ -40,6 +41,11 @@ public record BellmanFordWork(
 
     /** The distances after a round. */
     public record Round(int number, ImmutableList<Double> distances) {}
+
+    @Override
+    public String caption() {
+        return "BellmanFordWork[cycle=" + cycle.route() + ", relaxable=" + relaxable.route() + "]";
+    }
 
     /** The work as a student would write it down. */
     ImmutableList<Section> sections() {

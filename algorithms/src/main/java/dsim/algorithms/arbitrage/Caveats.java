@@ -21,12 +21,14 @@ import java.util.List;
 final class Caveats implements TraceSink {
 
     private final FalseCycles refuted;
+    private final int currenciesMax;
     private final Multiset<Address> beyondLimit = HashMultiset.create();
     private boolean isCycleLimitReached;
     private boolean isEffortLimitReached;
 
     Caveats(Deployment<ArbitrageConfig> run) {
         refuted = new FalseCycles(run);
+        currenciesMax = run.config().currenciesMax();
     }
 
     @Override
@@ -69,7 +71,8 @@ final class Caveats implements TraceSink {
                                         + NegativeCycleSearch.SHORT + " exchanges."
                                 : "",
                         dropped > 0
-                                ? "The limit of " + Rates.MOST + " currencies was reached, so the search has left out "
+                                ? "The limit of " + Numbers.grouped(currenciesMax)
+                                        + " currencies was reached, so the search has left out "
                                         + Numbers.counted(dropped, "quote") + "."
                                 : "",
                         halfArrived(ranked, found.hasFullDatagram()),

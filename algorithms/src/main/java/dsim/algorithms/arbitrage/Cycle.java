@@ -1,6 +1,7 @@
 package dsim.algorithms.arbitrage;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.algorithms.pricefeed.Currency;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -54,7 +55,7 @@ public record Cycle(ImmutableList<Step> steps) {
         return steps.stream().map(Step::from).collect(ImmutableList.toImmutableList());
     }
 
-    /** The amount obtained for one unit, to 34 digits. */
+    /** The amount obtained for one unit after all fees, to 34 digits. */
     public BigDecimal factor() {
         return product(false).divide(product(true), MathContext.DECIMAL128);
     }
@@ -71,11 +72,14 @@ public record Cycle(ImmutableList<Step> steps) {
         return StrictMath.log1p(profit());
     }
 
-    private BigDecimal product(boolean ofInverse) {
+    private BigDecimal product(boolean ofPurchases) {
         BigDecimal product = BigDecimal.ONE;
         for (Step step : steps) {
-            if (step.isInverse() == ofInverse) {
+            if (step.isPurchase() == ofPurchases) {
                 product = product.multiply(step.price());
+            }
+            if (!ofPurchases) {
+                product = step.fee().deductedFrom(product);
             }
         }
         return product;
@@ -95,5 +99,31 @@ public record Cycle(ImmutableList<Step> steps) {
     /** Whether the prices were quoted at different times. */
     boolean mixesTimes() {
         return steps.stream().map(step -> step.quote().micros()).distinct().count() > 1;
+    }
+
+    /** Whether the prices come from an exchange. */
+    boolean isExact() {
+        return steps.get(0).quote().offer().isExact();
+    }
+
+    Cycle beforeFees() {
+        return new Cycle(
+                ImmutableList.copyOf(Lists.transform(steps, step -> new Step(step.quote(), step.isInverse()))));
+    }
+
+    /** The fee below which the cycle pays. It is negative if the cycle loses even without a fee. */
+    double breakEvenFee() {
+        return 1 - StrictMath.pow(beforeFees().factor().doubleValue(), -1.0 / steps.size());
+    }
+
+    /** The largest amount of the first currency that can go round at these prices; 0 if it is unknown. */
+    double capacity() {
+        double capacity = Double.POSITIVE_INFINITY;
+        double perUnit = 1;
+        for (Step step : steps) {
+            capacity = Math.min(capacity, step.capacity() / perUnit);
+            perUnit *= step.rate().doubleValue();
+        }
+        return capacity;
     }
 }

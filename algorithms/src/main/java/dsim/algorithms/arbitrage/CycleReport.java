@@ -4,21 +4,22 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import com.google.common.primitives.Ints;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.FoundCycles.Route;
+import dsim.algorithms.arbitrage.exchange.Reception;
 import dsim.algorithms.pricefeed.FeedMessage.Quotes;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.trace.TraceEvent;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,13 @@ final class CycleReport implements ReportObserver {
     private final Multiset<Address> tooOld = HashMultiset.create();
     private final ClockWarning clock = new ClockWarning();
     private final Caveats caveats;
+    private final Delays delays;
+
+    /** The nearest miss and the reception describe the first detector. */
+    private final Address firstDetector;
+
+    private final NearestMiss nearestMiss;
+    private final Optional<Reception> reception;
     private Optional<BellmanFordWork> work = Optional.empty();
 
     /** Only an offline search sees the dates of a file, because a feed stamps quotes with its own clock. */
@@ -47,6 +55,13 @@ final class CycleReport implements ReportObserver {
     CycleReport(Deployment<ArbitrageConfig> run) {
         this.run = run;
         this.caveats = new Caveats(run);
+        this.delays = new Delays(run);
+        this.firstDetector = run.nodes().stream().findFirst().orElse(TraceEvent.noNode());
+        this.nearestMiss = new NearestMiss(run.config().chargedFee());
+        this.reception = run.config()
+                .market()
+                .exchange()
+                .map(any -> new Reception(run.config().market(), firstDetector));
     }
 
     @Override
@@ -54,12 +69,17 @@ final class CycleReport implements ReportObserver {
         clock.on(event);
         caveats.on(event);
         found.on(event);
+        delays.on(event);
+        reception.ifPresent(it -> it.on(event));
+        if (event.node().equals(firstDetector)) {
+            nearestMiss.on(event);
+        }
         if (event.subject() instanceof BellmanFordWork first && work.isEmpty()) {
             work = Optional.of(first);
         } else if (event.kind() == TraceEvent.Kind.ACTION && event.subject() instanceof Quotes table) {
             hasDatesOfFile |= table.quotes().stream().anyMatch(quote -> quote.micros() > event.timeNanos() / 1000);
         } else if (event.subject() instanceof QuotesReceived quotes) {
-            used.add(event.node(), quotes.inForce());
+            used.setCount(event.node(), Ints.saturatedCast((long) used.count(event.node()) + quotes.inForce()));
             tooOld.add(event.node(), quotes.stale() + quotes.outOfOrder());
         }
     }
@@ -71,7 +91,12 @@ final class CycleReport implements ReportObserver {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (run.nodes().size() == 1) {
             Answer counts = Answer.of(counts(run.nodes().get(0), ranked.size()));
-            sections.add(ranked.size() > 1 && ranked.size() <= ROUTES_MAX ? counts.showing(gains) : counts);
+            sections.add(
+                    ranked.size() > 1
+                                    && ranked.size() <= ROUTES_MAX
+                                    && !run.config().isOnExchange()
+                            ? counts.showing(gains)
+                            : counts);
         } else {
             boolean isSample = run.nodes().size() > DETECTORS_MAX;
             String title = isSample ? "The first detector of each group" : "Detectors";
@@ -79,9 +104,16 @@ final class CycleReport implements ReportObserver {
         }
         if (!ranked.isEmpty()) {
             Cycle cycle = ranked.get(0).peak();
-            Table trades = trades(cycle);
-            sections.add(trades, Answer.of(gain(ranked)).showing(trades));
+            Table trades = Trades.of("exchanges", "One opportunity, exchange by exchange", cycle);
+            sections.add(
+                    trades,
+                    delays.hasCycles()
+                            ? Answer.of()
+                            : Answer.of(gain(ranked) + Trades.onOffer(cycle)).showing(trades));
+        } else if (run.config().hasFee() && used.contains(firstDetector) && !delays.hasCycles()) {
+            sections.addAll(nearestMiss.sections());
         }
+        sections.addAll(marketSections());
         sections.addAll(caveats.sections(found));
         work.filter(first -> ranked.stream()
                         .anyMatch(route ->
@@ -91,6 +123,20 @@ final class CycleReport implements ReportObserver {
             sections.add(gains);
         }
         clock.text().ifPresent(warning -> sections.add(Answer.of(warning + ".")));
+        return sections.build();
+    }
+
+    private ImmutableList<Section> marketSections() {
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        if (run.config().hasFee()) {
+            sections.add(Facts.of(
+                    "",
+                    "",
+                    new Facts.Fact("fee", "", Value.of(run.config().chargedFee().share(), 6))));
+        }
+        sections.addAll(delays.sections());
+        nearestMiss.chart().ifPresent(sections::add);
+        reception.map(Reception::sections).ifPresent(sections::addAll);
         return sections.build();
     }
 
@@ -115,39 +161,6 @@ final class CycleReport implements ReportObserver {
                 .build();
     }
 
-    private static Table trades(Cycle cycle) {
-        Table.Builder table = Table.titled(
-                "exchanges",
-                "One opportunity, exchange by exchange",
-                Column.numbers("sold", "sell", ""),
-                Column.words("from", "from"),
-                Column.numbers("rate", "at the rate", ""),
-                Column.numbers("bought", "get", ""),
-                Column.words("to", "to"),
-                Column.words("", "quote"));
-        BigDecimal amount = BigDecimal.valueOf(100);
-        for (Step step : cycle.steps()) {
-            BigDecimal bought = step.exchange(amount);
-            table.row(
-                    rounded(amount),
-                    step.from(),
-                    rounded(step.rate()),
-                    rounded(bought),
-                    step.to(),
-                    step.quote().market() + " " + ArbitrageNarration.digits(step.price())
-                            + (step.isInverse() ? ", inverted" : ""));
-            amount = bought;
-        }
-        return table.build();
-    }
-
-    private static Value rounded(BigDecimal number) {
-        return Value.of(
-                number.doubleValue(),
-                Math.max(
-                        0, number.round(new MathContext(6)).stripTrailingZeros().scale()));
-    }
-
     private Table detectors(String title) {
         ImmutableList<Address> detectors = run.nodes();
         return Table.of(
@@ -170,7 +183,8 @@ final class CycleReport implements ReportObserver {
                 + (caveats.isCycleLimitReached(routes) ? "at least " : "")
                 + (routes == 0 ? "no profitable cycle" : Numbers.counted(routes, "profitable cycle"))
                 + (finds > routes ? " (" + Numbers.grouped(finds) + " times in all)" : "") + " in "
-                + Numbers.counted(used.count(detector), "quote")
+                + reception.map(Reception::heard).orElse(Numbers.counted(used.count(detector), "quote"))
+                + (run.config().hasFee() ? ", at a fee of " + run.config().chargedFee() + " for each trade" : "")
                 + (tooOld.isEmpty() ? "." : ", and drops " + Numbers.grouped(tooOld.size()) + " more as too old.");
     }
 

@@ -69,7 +69,7 @@ final class FalseCycles implements TraceSink {
     private static Step asQuoted(Step assumed, Quotes datagram) {
         for (Quote quote : datagram.quotes()) {
             if (quote.formsSpreadWith(assumed.quote())) {
-                return new Step(quote, false);
+                return new Step(quote, false, assumed.fee());
             }
         }
         return assumed;

@@ -12,6 +12,7 @@ import dsim.algorithms.pricefeed.Currency;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -32,6 +33,9 @@ final class LiveDetector implements LiveObserver {
 
     /** The feed is unreachable if nothing has arrived for this time. */
     private static final Duration FIRST_QUOTE_WITHIN = Duration.ofSeconds(9);
+
+    /** An exchange may be followed for weeks, so its further opportunities are only counted. */
+    private static final int LISTED_MAX = 2_000;
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -78,7 +82,9 @@ final class LiveDetector implements LiveObserver {
         } else if (event.subject() instanceof CycleFound found) {
             reactionNanos.accept(realNanos.getAsLong() - eventAtNanos);
             Opportunity opportunity = new Opportunity(event.timeNanos(), found.cycle());
-            opportunities.add(opportunity);
+            if (!request.config().isOnExchange() || opportunities.size() < LISTED_MAX) {
+                opportunities.add(opportunity);
+            }
             open.put(found.cycle().currencies(), opportunity);
 
         } else if (event.subject() instanceof CycleEnded ended) {
@@ -138,6 +144,7 @@ final class LiveDetector implements LiveObserver {
                         Column.numbers("quotedAt", "quoted at", "us"),
                         Column.numbers("amount", "received", ""))
                 .leading(3);
+        String loss = request.config().isOnExchange() ? "price withdrawn" : "quote expired";
         int number = 0;
         for (Opportunity each : opportunities) {
             number++;
@@ -149,23 +156,26 @@ final class LiveDetector implements LiveObserver {
                     each.end
                             .<Value>map(end -> new Value.Time(end.lasted().toNanos()))
                             .orElse(Value.NONE),
-                    each.end
-                            .map(end -> end.isStale() ? "quote expired" : "new price")
-                            .orElse("open"));
+                    each.end.map(end -> end.isStale() ? loss : "new price").orElse("open"));
             addSteps(steps, number, each.cycle);
         }
         return ImmutableList.of(
                 Facts.of(
                         "detection",
                         "Detection",
-                        Facts.fact("opportunities", opportunities.size()),
+                        Facts.fact("opportunities", reactionNanos.getCount()),
                         new Facts.Fact("isLimited", "", new Value.Check(isLimited)),
                         warning(),
                         reaction("reactionMean", "mean reaction time", reactionNanos.getAverage()),
                         reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
                 found.build(),
                 steps.build(),
-                Answer.of().showing(Facts.of("", "", warning())),
+                Answer.of(
+                                reactionNanos.getCount() > opportunities.size()
+                                        ? "The report lists the first " + Numbers.grouped(LISTED_MAX)
+                                                + " opportunities."
+                                        : "")
+                        .showing(Facts.of("", "", warning())),
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
     }
 
@@ -196,8 +206,8 @@ final class LiveDetector implements LiveObserver {
                     step.from(),
                     step.to(),
                     Value.of(step.rate().doubleValue(), 12),
-                    step.quote().market(),
-                    Value.of(step.quote().price(), 12),
+                    step.pair().toString(),
+                    Value.of(step.publishedPrice(), 12),
                     step.quote().micros(),
                     Value.of(amount.doubleValue(), 10));
         }

@@ -84,8 +84,7 @@ final class NegativeCycleSearch {
     private void searchUpTo(int steps) {
         stepsMax = Math.min(steps, rates.size());
         effort = 0;
-        BitSet unsettled = potentials.unsettled();
-        for (int step = unsettled.nextSetBit(0); step >= 0; step = unsettled.nextSetBit(step + 1)) {
+        for (int step : potentials.unsettled()) {
             searchThrough(step);
         }
     }
@@ -146,7 +145,8 @@ final class NegativeCycleSearch {
 
     private double leastFrom(int slot, double[] costs) {
         double cheapest = Rates.IMPOSSIBLE;
-        for (int next = 0; next < costs.length; next++) {
+        effort += costs.length - rates.neighbours(slot).length; // the limit of effort counts whole rows
+        for (int next : rates.neighbours(slot)) {
             cheapest = Math.min(cheapest, cost(Rates.step(slot, next)) + costs[next]);
         }
         return cheapest;

@@ -3,7 +3,11 @@ package dsim.algorithms.arbitrage;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Proves that no cycle is profitable without enumerating cycles: assigns a potential to each currency such that no exchange
@@ -18,7 +22,7 @@ final class Potentials {
 
     private final Rates rates;
     private final double slack;
-    private final BitSet unsettled = new BitSet();
+    private final NavigableSet<Integer> unsettled = new TreeSet<>();
     private final BitSet held = new BitSet();
 
     /** For each unsettled exchange, a path from its end back to its beginning with which it forms a negative cycle. */
@@ -43,19 +47,19 @@ final class Potentials {
 
     /** Marks an exchange that has become cheaper. */
     void unsettle(int step) {
-        unsettled.set(step);
+        unsettled.add(step);
     }
 
     /** Excludes an exchange from all cycles. */
     void hold(int step) {
         held.set(step);
-        unsettled.clear(step);
+        unsettled.remove(step);
     }
 
     /** Includes an exchange again. */
     void release(int step) {
         held.clear(step);
-        unsettled.set(step);
+        unsettled.add(step);
     }
 
     boolean isHeld(int step) {
@@ -63,7 +67,7 @@ final class Potentials {
     }
 
     /** The unsettled exchanges. Every profitable cycle without excluded exchanges contains one of them. */
-    BitSet unsettled() {
+    Set<Integer> unsettled() {
         return unsettled;
     }
 
@@ -77,9 +81,10 @@ final class Potentials {
             reachedBy = Arrays.copyOf(reachedBy, size);
             touched = Arrays.copyOf(touched, size);
         }
-        for (int step = unsettled.nextSetBit(0); step >= 0; step = unsettled.nextSetBit(step + 1)) {
+        for (Iterator<Integer> steps = unsettled.iterator(); steps.hasNext(); ) {
+            int step = steps.next();
             if (held.get(step) || !hasWayBack(step) && settle(step)) {
-                unsettled.clear(step);
+                steps.remove();
             }
         }
         if (unsettled.isEmpty()) {
@@ -167,7 +172,7 @@ final class Potentials {
         double[] costs = rates.costs();
         double value = values[from] + falls[from];
         int row = Rates.step(from, 0);
-        for (int to = 0, size = rates.size(); to < size; to++) {
+        for (int to : rates.neighbours(from)) {
             double fall = value + costs[row | to] - values[to];
             if (fall < falls[to] - slack && !isFinal[to] && counts(row | to)) {
                 if (to == source) {
@@ -181,6 +186,6 @@ final class Potentials {
     }
 
     private boolean counts(int step) {
-        return !unsettled.get(step) && !held.get(step);
+        return !unsettled.contains(step) && !held.get(step);
     }
 }

@@ -59,6 +59,11 @@ public record QuoteRules(
         this(maxAge, Optional.of(tolerance), inverse);
     }
 
+    /** These rules for an exchange, whose prices are exact and never imply their inverse. */
+    QuoteRules onExchange() {
+        return new QuoteRules(maxAge, toleranceOfCycle(), Inverse.NEVER);
+    }
+
     /** The part of the tolerance that every cycle has. */
     double toleranceOfCycle() {
         return tolerance.orElse(DOUBLE_ROUNDING);

@@ -37,11 +37,16 @@ final class Rounding {
 
     /** Whether the cycle might gain nothing at the prices before their rounding. */
     static boolean explains(Cycle cycle) {
-        return cycle.logFactor() <= Arrays.stream(errors(quotes(cycle.steps()))).sum();
+        return !cycle.isExact()
+                && cycle.logFactor()
+                        <= Arrays.stream(errors(quotes(cycle.steps()))).sum();
     }
 
     /** Like {@link #explains(Cycle)}. But a cycle's prices may all look round by chance, so the table then shows their precision. */
     static boolean explains(Cycle cycle, Supplier<List<Quote>> table) {
+        if (cycle.isExact()) {
+            return false;
+        }
         List<Quote> quotes = new ArrayList<>(quotes(cycle.steps()));
         double error = Arrays.stream(errors(quotes)).sum();
         if (error == 0) {

@@ -1,7 +1,10 @@
 package dsim.algorithms.arbitrage;
 
 import dsim.algorithms.pricefeed.Currency;
+import dsim.algorithms.pricefeed.Offer;
+import dsim.algorithms.pricefeed.Pair;
 import dsim.algorithms.pricefeed.Quote;
+import dsim.document.Numbers;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
@@ -11,7 +14,11 @@ import java.math.MathContext;
  * @param quote the quote that prices it
  * @param isInverse whether the price currency is sold for the base, at the reciprocal price
  */
-public record Step(Quote quote, boolean isInverse) {
+public record Step(Quote quote, boolean isInverse, Fee fee) {
+
+    public Step(Quote quote, boolean isInverse) {
+        this(quote, isInverse, Fee.NONE);
+    }
 
     /** The currency that is sold. */
     public Currency from() {
@@ -23,20 +30,57 @@ public record Step(Quote quote, boolean isInverse) {
         return isInverse ? quote.base() : quote.in();
     }
 
-    /** The price of the quote as its shortest decimal. */
+    private boolean isAsk() {
+        return quote.offer().side() == Offer.Side.ASK;
+    }
+
+    /** The pair as it was published. */
+    Pair pair() {
+        return isAsk() ? new Pair(quote.in(), quote.base()) : new Pair(quote.base(), quote.in());
+    }
+
+    /** Whether the step buys the base of its {@link #pair}, so that the amount is divided by the price. */
+    boolean isPurchase() {
+        return isInverse != isAsk();
+    }
+
+    double publishedPrice() {
+        return isAsk() ? quote.offer().price() : quote.price();
+    }
+
+    /** The published price as its shortest decimal. */
     public BigDecimal price() {
-        return BigDecimal.valueOf(quote.price());
+        return BigDecimal.valueOf(publishedPrice());
     }
 
-    /** The amount obtained for one unit: the price, or its reciprocal to 17 digits. */
+    /** The amount obtained for one unit, after the fee. A reciprocal has 17 digits. */
     public BigDecimal rate() {
-        return isInverse ? BigDecimal.ONE.divide(price(), new MathContext(17)) : price();
+        return fee.deductedFrom(isPurchase() ? BigDecimal.ONE.divide(price(), new MathContext(17)) : price());
     }
 
-    /** The amount obtained for an amount, to 34 digits. */
+    /** The amount obtained for an amount, after the fee, to 34 digits. */
     public BigDecimal exchange(BigDecimal amount) {
-        return isInverse
-                ? amount.divide(price(), MathContext.DECIMAL128)
-                : amount.multiply(price(), MathContext.DECIMAL128);
+        BigDecimal net = fee.deductedFrom(amount);
+        return isPurchase()
+                ? net.divide(price(), MathContext.DECIMAL128)
+                : net.multiply(price(), MathContext.DECIMAL128);
+    }
+
+    /** The largest amount that can be exchanged at this price, in the currency that is sold; 0 if it is unknown. */
+    double capacity() {
+        return quote.offer().size() * (isPurchase() ? publishedPrice() : 1);
+    }
+
+    /** The published price with its pair, such as {@code buy ETH/BTC at 0.0231}. */
+    String source() {
+        return quote.offer().side() == Offer.Side.NEITHER
+                ? pair() + " " + Numbers.significant(publishedPrice(), 6) + (isInverse ? ", inverted" : "")
+                : (isPurchase() ? "buy " : "sell ") + pair() + " at " + Numbers.significant(publishedPrice(), 12);
+    }
+
+    /** Recordings contain this form. */
+    @Override
+    public String toString() {
+        return "Step[quote=" + quote + ", isInverse=" + isInverse + "]";
     }
 }

@@ -7,8 +7,10 @@ import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ final class CurrencyColumns {
     /** The column with the currency of each row. */
     private final Optional<Integer> bases;
 
+    private final Set<String> rowNames;
     private final Currency home;
     private final int time;
     private final QuoteCells cells;
@@ -42,10 +45,12 @@ final class CurrencyColumns {
         this.table = table;
         this.prices = prices;
         this.bases = bases;
+        rowNames = rowNames(table);
         home = home();
         time = Stream.concat(
                         QuoteCells.dateColumns(table).stream(),
                         table.columnsNamed(QuoteCells.TIME + "|date|day").stream())
+                .filter(column -> !prices.contains(column)) // T may be a currency
                 .findFirst()
                 .orElse(bases.isEmpty() && !prices.contains(0) && table.sample().size() > 1 ? 0 : -1);
         cells = new QuoteCells(table, time, prices);
@@ -54,17 +59,32 @@ final class CurrencyColumns {
     /** Reads a table; empty if it has another shape. */
     static Optional<QuoteTable> read(String text) {
         DelimitedTable table = DelimitedTable.read(text, KIND, new TableOptions(true, Optional.empty()));
-        List<Integer> prices = table.columns(column -> isMarket(name(table, column)));
+        Set<String> rowNames = rowNames(table);
+        List<Integer> prices =
+                table.columns(column -> isMarket(name(table, column)) || rowNames.contains(table.name(column)));
+        boolean isMatrix = prices.stream().map(table::name).anyMatch(rowNames::contains);
         List<Integer> codes = table.sample().isEmpty()
                 ? List.of()
-                : table.columns(column -> table.sample().stream().anyMatch(row -> QuoteCells.isCode(row.cell(column))));
+                : table.columns(column -> (isMatrix && column == 0)
+                        || table.sample().stream().anyMatch(row -> CurrencyNames.isCode(row.cell(column))));
         prices = prices.stream().filter(column -> !codes.contains(column)).toList();
         boolean isWide = prices.size() > 1
                 && codes.size() <= 1
-                && table.columnsOf(QuoteCells::isPair).isEmpty();
+                && table.columnsOf(CurrencyNames::isPair).isEmpty();
         return isWide
                 ? Optional.of(new CurrencyColumns(table, prices, codes.stream().findFirst()).read())
                 : Optional.empty();
+    }
+
+    /** The currencies with which the rows of a matrix begin. */
+    private static Set<String> rowNames(DelimitedTable table) {
+        Set<String> names = new HashSet<>();
+        for (TableRow row : table.raggedRows()) {
+            if (!CurrencyNames.isAnyCode(row.cell(0)) || !names.add(row.cell(0))) {
+                break;
+            }
+        }
+        return names;
     }
 
     /** The Bank of Canada calls its columns {@code FXUSDCAD}. Yahoo Finance writes {@code JPY=X} for USD/JPY. */
@@ -73,12 +93,17 @@ final class CurrencyColumns {
         if (name.matches("[A-Z]{3}=X")) {
             return "USD" + name;
         }
-        return name.startsWith("FX") && QuoteCells.isPair(name.substring(2)) ? name.substring(2) : name;
+        return name.startsWith("FX") && CurrencyNames.isPair(name.substring(2)) ? name.substring(2) : name;
+    }
+
+    /** In a header, only a slash tells a pair of long codes from a name such as {@code BID_SIZE}. */
+    private static boolean isPair(String name) {
+        return CurrencyNames.isPair(name) || (name.contains("/") && CurrencyNames.isAnyPair(name));
     }
 
     private static boolean isMarket(String name) {
-        return (QuoteCells.isCode(name)
-                        || QuoteCells.isPair(name)
+        return (CurrencyNames.isCode(name)
+                        || isPair(name)
                         || UNITS.matcher(name).matches())
                 && !NO_CURRENCY.matcher(name).matches();
     }
@@ -87,7 +112,7 @@ final class CurrencyColumns {
     private Currency home() {
         List<String> names = prices.stream().map(table::name).toList();
         return prices.stream()
-                .filter(column -> QuoteCells.isCode(table.name(column)))
+                .filter(column -> CurrencyNames.isCode(table.name(column)))
                 .filter(column ->
                         table.sample().stream().allMatch(row -> row.cell(column).matches("1([.,]0*)?")))
                 .map(column -> Currency.of(table.name(column)))
@@ -132,10 +157,10 @@ final class CurrencyColumns {
         String name = name(table, column);
         Matcher units = UNITS.matcher(name);
         Currency base = bases.map(at -> QuoteCells.currency(table, row, at)).orElse(home);
-        if (QuoteCells.isPair(name)) {
-            cells.add(
-                    row, column, micros, QuoteCells.first(name), QuoteCells.second(name), cells.price(row, column, 1));
-        } else if (units.matches()) {
+        if (isPair(name)) {
+            List<Currency> pair = CurrencyNames.split(name).orElseThrow();
+            cells.add(row, column, micros, pair.get(0), pair.get(1), cells.price(row, column, 1));
+        } else if (units.matches() && !rowNames.contains(name)) { // 1000CAT is a currency of its own
             double price = cells.price(row, column, Long.parseLong(units.group(1)));
             cells.add(row, column, micros, Currency.of(units.group(2)), base, price);
         } else if (base.toString().equals(name)) {
@@ -147,7 +172,7 @@ final class CurrencyColumns {
     }
 
     private boolean hasPairs() {
-        return prices.stream().anyMatch(column -> QuoteCells.isPair(name(table, column)));
+        return prices.stream().anyMatch(column -> isPair(name(table, column)));
     }
 
     private String meaning() {

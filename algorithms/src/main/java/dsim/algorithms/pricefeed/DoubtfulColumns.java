@@ -28,7 +28,7 @@ final class DoubtfulColumns {
                             column,
                             Cells.shown(table.name(column))
                                     + " changes what an exchange pays: include it in columns named bid and ask, and"
-                                    + " remove it");
+                                    + " remove it. For the same fee in all rows, set the detector's parameter fee");
                 }
             }
         }

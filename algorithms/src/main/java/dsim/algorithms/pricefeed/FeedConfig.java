@@ -84,7 +84,7 @@ public record FeedConfig(
     }
 
     public FeedConfig {
-        script.ifPresent(each -> each.rows().forEach(row -> checkPrice(layout, row.quote())));
+        script.ifPresent(each -> each.rows().forEach(row -> checkFits(layout, row.quote())));
     }
 
     @Override
@@ -92,7 +92,12 @@ public record FeedConfig(
         return script.map(QuoteScript::length).orElse(Duration.ZERO);
     }
 
-    private static void checkPrice(Layout layout, Quote quote) {
+    private static void checkFits(Layout layout, Quote quote) {
+        if (!quote.base().fitsDatagram() || !quote.in().fitsDatagram()) {
+            throw new IllegalArgumentException(
+                    "the feed's format has three letters for each currency, so it cannot publish " + quote.market()
+                            + ". Rename the currency, or search the table with 'live arbitrage --offline'");
+        }
         if (!Quote.isPrice(layout.rounded(quote.price()))) {
             throw new IllegalArgumentException("the new layout supports prices from 1.4e-45 to 3.4e38, not "
                     + quote.market() + " " + quote.price());

@@ -1,10 +1,12 @@
 package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
+import dsim.trace.Captioned;
 
 /** Messages between a price feed and its subscribers. */
-public sealed interface FeedMessage {
+public sealed interface FeedMessage permits FeedMessage.Subscribe, FeedMessage.Quotes, ExchangeMessage {
 
     /**
      * Subscribes, or renews the subscription.
@@ -23,7 +25,7 @@ public sealed interface FeedMessage {
      * @param quotes in the order of their records
      * @param malformed number of records of the datagram that are not quotes
      */
-    record Quotes(ImmutableList<Quote> quotes, int malformed) implements FeedMessage {
+    record Quotes(ImmutableList<Quote> quotes, int malformed) implements FeedMessage, Captioned {
 
         /** The maximum number of records of a datagram. */
         public static final int MOST = 50;
@@ -31,6 +33,13 @@ public sealed interface FeedMessage {
         /** The quotes of a well-formed datagram. */
         public static Quotes of(ImmutableList<Quote> quotes) {
             return new Quotes(quotes, 0);
+        }
+
+        @Override
+        public String caption() {
+            return "Quotes[quotes="
+                    + Lists.transform(quotes, quote -> quote.rounded() + " at " + quote.micros() + " us")
+                    + ", malformed=" + malformed + "]";
         }
     }
 }

@@ -31,9 +31,7 @@ final class FeedNarration {
                     Planted.class,
                     (node, planted) -> node + " plants " + route(planted)
                             + ", factor " + Numbers.significant(planted.factor(), DIGITS) + ", by "
-                            + planted.quotes().stream()
-                                    .map(quote -> quote.market() + " " + Numbers.significant(quote.price(), DIGITS))
-                                    .collect(Collectors.joining(", ")))
+                            + planted.quotes().stream().map(Quote::rounded).collect(Collectors.joining(", ")))
             .on(
                     Published.class,
                     (node, published) -> published.isLate()

@@ -1,8 +1,11 @@
 package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.actor.Observation;
+import dsim.document.Numbers;
+import dsim.trace.Captioned;
 import java.time.Duration;
 
 /** The events that a price feed reports for checks, metrics and the narration. */
@@ -42,7 +45,13 @@ public sealed interface FeedObservation extends Observation {
      * @param factor the amount obtained for one unit at the prices of this publication; above 1
      */
     record Planted(ImmutableList<Currency> cycle, ImmutableList<Quote> quotes, double factor)
-            implements FeedObservation {}
+            implements FeedObservation, Captioned {
+        @Override
+        public String caption() {
+            return "Planted[cycle=" + cycle + ", quotes=" + Lists.transform(quotes, Quote::rounded) + ", factor="
+                    + Numbers.significant(factor, 6) + "]";
+        }
+    }
 
     /** All quotes of the script have been published. */
     record ScriptFinished(int quotes) implements FeedObservation {}

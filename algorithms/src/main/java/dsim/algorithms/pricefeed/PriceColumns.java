@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
  *
  * @param prices the column of the price, or the two columns of bid and ask
  * @param units the column that says how many units of the base have that price
+ * @param sizes the two columns with the amounts on offer at the bid and at the ask, or none
  */
-record PriceColumns(List<Integer> prices, Optional<Integer> units) {
+record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer> sizes) {
 
     static final String BID = "(best)?bid(price|rate)?";
     static final String ASK = "(best)?(ask|offer)(price|rate)?";
@@ -27,11 +28,12 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
     /** Names that mean units at some banks, and the volume of a trade elsewhere. */
     static final String AMOUNT = "amount|quantity|qty|scale|multiplier|factor";
 
+    private static final String SIZE = "(size|qty|quantity)";
     private static final Pattern POWER_OF_TEN = Pattern.compile("10{0,6}");
     private static final Pattern SIDE = Pattern.compile("(?i)bid|ask|offer|buy|sell");
 
     static PriceColumns of(int price) {
-        return new PriceColumns(List.of(price), Optional.empty());
+        return new PriceColumns(List.of(price), Optional.empty(), List.of());
     }
 
     /**
@@ -47,7 +49,10 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
         refuseOthers(table, units.stream().toList());
         List<Integer> prices =
                 pair(table, BID, ASK).or(() -> bankPair(table)).orElseGet(() -> List.of(single.getAsInt()));
-        return new PriceColumns(prices, units);
+        List<Integer> bidSizes = table.columnsNamed("bid" + SIZE);
+        List<Integer> askSizes = table.columnsNamed("ask" + SIZE);
+        boolean hasSizes = prices.size() == 2 && bidSizes.size() == 1 && askSizes.size() == 1;
+        return new PriceColumns(prices, units, hasSizes ? List.of(bidSizes.get(0), askSizes.get(0)) : List.of());
     }
 
     /**
@@ -68,7 +73,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
                 .filter(ratio -> ratio >= 1 && ratio <= 1.05)
                 .count();
         return 10 * fitting >= 9L * rows.size()
-                ? Optional.of(new PriceColumns(both, Optional.empty()))
+                ? Optional.of(new PriceColumns(both, Optional.empty(), List.of()))
                 : Optional.empty();
     }
 
@@ -131,7 +136,22 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units) {
         return ImmutableList.<Integer>builder()
                 .addAll(units.stream().toList())
                 .addAll(prices)
+                .addAll(sizes)
                 .build();
+    }
+
+    /** The bid or the ask of a row. */
+    Offer offer(DelimitedTable table, TableRow row, QuoteCells cells, Offer.Side side) {
+        int index = side == Offer.Side.BID ? 0 : 1;
+        double size = sizes.isEmpty()
+                ? 0
+                : cells.number(row, sizes.get(index)).filter(Quote::isPrice).orElse(0.0);
+        return new Offer(side, cells.price(row, prices.get(index), units(table, row)), size, false);
+    }
+
+    /** Exchanges list a halted pair with a price of 0. Its other side may show an old price, which nobody offers either. */
+    boolean isHalted(TableRow row, QuoteCells cells) {
+        return prices.stream().anyMatch(column -> cells.number(row, column).equals(Optional.of(0.0)));
     }
 
     /** The number of units of a row. */

@@ -1,5 +1,7 @@
 package dsim.algorithms.pricefeed;
 
+import dsim.document.Numbers;
+
 /**
  * The price of one unit of a currency in another one, at a time.
  *
@@ -7,8 +9,9 @@ package dsim.algorithms.pricefeed;
  * @param base the currency that is priced
  * @param in the currency of the price
  * @param price positive and finite
+ * @param offer the bid or ask that the quote stands for
  */
-public record Quote(long micros, Currency base, Currency in, double price) {
+public record Quote(long micros, Currency base, Currency in, double price, Offer offer) {
 
     /** The last possible timestamp, in 2262: nanoseconds since 1970 have to fit in 64 bits. */
     public static final long LATEST = Long.MAX_VALUE / 1000;
@@ -22,6 +25,11 @@ public record Quote(long micros, Currency base, Currency in, double price) {
         } else if (!isPrice(price)) {
             throw new IllegalArgumentException("a price must be positive and finite, not " + price);
         }
+    }
+
+    /** A quote that was published as a single price. */
+    public Quote(long micros, Currency base, Currency in, double price) {
+        this(micros, base, in, price, Offer.NONE);
     }
 
     /** Whether a number of microseconds can be a timestamp. */
@@ -44,6 +52,11 @@ public record Quote(long micros, Currency base, Currency in, double price) {
     /** The currency pair, such as {@code EUR/USD}. */
     public String market() {
         return base + "/" + in;
+    }
+
+    /** The pair and its price with six digits, which hides the error of a 32-bit price. */
+    String rounded() {
+        return market() + " " + Numbers.significant(price, 6);
     }
 
     @Override

@@ -33,9 +33,8 @@ final class QuoteCells {
     /** ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it. */
     static final Currency HOME = Currency.of("XXX");
 
-    private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
     private static final Pattern NAME = Pattern.compile("[0-9]*[A-Za-z]");
-    private static final Pattern PAIR = Pattern.compile("[A-Z]{3}[-/_.:]?[A-Z]{3}(=X)?");
+
     private static final ImmutableMap<String, BigDecimal> MICROS = ImmutableMap.of(
             "ns", new BigDecimal("0.001"),
             "us", BigDecimal.ONE,
@@ -132,27 +131,9 @@ final class QuoteCells {
                 micros++;
             }
             markets.add(market);
-            quotes.set(i, new Quote(micros, quote.base(), quote.in(), quote.price()));
+            quotes.set(i, new Quote(micros, quote.base(), quote.in(), quote.price(), quote.offer()));
         }
         return micros > 0;
-    }
-
-    static boolean isCode(String cell) {
-        return CODE.matcher(cell).matches();
-    }
-
-    /** Whether a cell is a pair such as {@code EUR/USD}, {@code EUR-USD} or {@code EURUSD}. */
-    static boolean isPair(String cell) {
-        return PAIR.matcher(cell).matches();
-    }
-
-    static Currency first(String pair) {
-        return Currency.of(pair.substring(0, Currency.LETTERS));
-    }
-
-    static Currency second(String pair) {
-        int end = pair.length() - (pair.endsWith("=X") ? 2 : 0);
-        return Currency.of(pair.substring(end - Currency.LETTERS, end));
     }
 
     /** Whether a cell may be the name of a currency or a pair, of any length. */
@@ -160,22 +141,22 @@ final class QuoteCells {
         return NAME.matcher(cell).lookingAt();
     }
 
-    /** The end of an error about a cell that is no currency or pair. */
-    static String causeIfName(String cell) {
-        return isName(cell) ? ". The feed's format has three letters for each currency, so rename it" : "";
-    }
-
     static Currency currency(DelimitedTable table, TableRow row, int column) {
         String code = row.cell(column);
-        try {
+        if (CurrencyNames.isAnyCode(code)) {
             return Currency.of(code);
-        } catch (IllegalArgumentException e) {
-            String upper = code.toUpperCase(Locale.ROOT);
-            throw table.mistake(
-                    row,
-                    column,
-                    e.getMessage() + (isCode(upper) ? ". Did you mean " + upper + "?" : causeIfName(code)));
         }
+        String upper = code.toUpperCase(Locale.ROOT);
+        throw table.mistake(
+                row,
+                column,
+                "expected a currency in capitals such as USD, found " + Cells.shown(code)
+                        + (CurrencyNames.isCode(upper) ? ". Did you mean " + upper + "?" : ""));
+    }
+
+    /** The number in a cell; empty if the cell contains anything else. */
+    Optional<Double> number(TableRow row, int column) {
+        return mark.plain(row.cell(column)).map(Double::parseDouble);
     }
 
     /** The price of one unit, where the cell may give the price of several units. */
@@ -258,11 +239,19 @@ final class QuoteCells {
      * @param column the place of its second currency
      */
     void add(TableRow row, int column, long micros, Currency base, Currency in, double price) {
+        add(row, column, micros, base, in, new Offer(Offer.Side.NEITHER, price, 0, false));
+    }
+
+    /** Adds the quote for a price of the pair base/in. */
+    void add(TableRow row, int column, long micros, Currency base, Currency in, Offer offer) {
         if (quotes.size() == QuoteScript.MOST) {
             throw new TableException(row.line(), "a script has at most " + QuoteScript.MOST + " quotes");
         } else if (!base.equals(in)) {
-            quotes.add(new Quote(micros, base, in, price));
-        } else if (price != 1) {
+            quotes.add(
+                    offer.side() == Offer.Side.NEITHER
+                            ? new Quote(micros, base, in, offer.price())
+                            : offer.quote(micros, new Pair(base, in)));
+        } else if (offer.price() != 1) {
             throw table.mistake(row, column, "a quote needs two different currencies, not " + base + " and " + in);
         }
     }

@@ -1,5 +1,6 @@
 package dsim.algorithms.pricefeed;
 
+import dsim.document.Numbers;
 import dsim.reports.table.Cells;
 import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableKind;
@@ -17,18 +18,15 @@ final class QuoteRows {
 
     private static final String TIME = QuoteCells.TIME;
     private static final String INDEX = "|id|no|nr|index|row";
-    private static final String BASE = "(base|from)(currency|ccy)?";
-    private static final String QUOTE = "(quote|to)(currency|ccy)?";
+    private static final String BASE = "(base|from)(currency|ccy|asset)?";
+    private static final String QUOTE = "(quote|to)(currency|ccy|asset)?";
     private static final String PAIR = "(currency|ccy)?pair|symbol|instrument|ticker|market";
     private static final String CODE = "(iso|char|currency)?code|currency";
     private static final String PRICE = "price|(exchange)?rate";
     private static final TableKind KIND = new TableKind(
-            row -> row.filled() > 1
-                    && (row.has(QuoteCells::isCode) || row.has(QuoteCells::isPair))
-                    && (row.has(Cells::isNumber) || row.count(QuoteCells::isCode) > 1),
-            String.join("|", TIME, BASE, QUOTE, PRICE, PriceColumns.BID, PriceColumns.ASK));
+            QuoteRows::isData, String.join("|", TIME, BASE, QUOTE, PRICE, PriceColumns.BID, PriceColumns.ASK));
 
-    /** Finds the cells of a table without any code of three letters, so that the error can point at a name such as {@code Dollar}. */
+    /** Finds the cells of a table without any code, so that the error can point at a name such as {@code Dollar}. */
     private static final TableKind WITH_LONG_NAMES = new TableKind(
             row -> row.has(QuoteCells::isName) && row.has(Cells::isNumber),
             KIND.names().pattern());
@@ -51,6 +49,14 @@ final class QuoteRows {
 
     private QuoteRows() {}
 
+    private static boolean isData(TableRow row) {
+        return row.count(CurrencyNames::isCode) > 1
+                || (row.has(Cells::isNumber)
+                        && (row.has(CurrencyNames::isCode)
+                                || row.has(CurrencyNames::isAnyPair)
+                                || row.count(CurrencyNames::isAnyCode) > 1));
+    }
+
     /**
      * Reads a table.
      *
@@ -70,15 +76,22 @@ final class QuoteRows {
                 .orElse(new Columns(0, 1, 2, PriceColumns.of(3)));
         QuoteCells cells = new QuoteCells(table, first.time(), first.price().prices());
         int rows = 0;
+        int halted = 0;
         for (TableRow row : table.rows()) {
             boolean omitsTime =
-                    first.time() == 0 && first.base() == 1 && row.width() == 3 && QuoteCells.isCode(row.cell(0));
-            add(table, row, named.filter(at -> !omitsTime).orElseGet(() -> positions(table, row)), cells);
+                    first.time() == 0 && first.base() == 1 && row.width() == 3 && CurrencyNames.isCode(row.cell(0));
+            Columns at = named.filter(any -> !omitsTime).orElseGet(() -> positions(table, row));
+            if (named.isPresent() && at.price().isHalted(row, cells)) {
+                halted++;
+            } else {
+                add(table, row, at, cells);
+            }
             rows++;
         }
         boolean hasBothSides = first.price().prices().size() > 1;
         String remarks = (isFile ? cells.review(first.time(), first.used(), hasBothSides) : "")
                 + (hasBothSides && !table.hasHeader() ? "; the last two columns taken as bid and ask" : "")
+                + (halted > 0 ? "; " + Numbers.counted(halted, "row") + " with a price of 0 taken as halted" : "")
                 + (first.quote() < 0 ? "; all against one unnamed currency, here XXX, so that they form no cycle" : "");
         return cells.table(
                 remarks.isEmpty() && table.isWhole(rows),
@@ -116,32 +129,45 @@ final class QuoteRows {
                 : DelimitedTable.read(text, WITH_LONG_NAMES, options);
     }
 
-    /** An ask is the price of buying the base, so its reciprocal is a quote of the opposite market. */
     private static void add(DelimitedTable table, TableRow row, Columns at, QuoteCells cells) {
         long micros = cells.micros(row, at.time());
-        String pair = row.cell(at.base());
-        boolean isPaired = at.base() == at.quote();
-        if (isPaired && !QuoteCells.isPair(pair)) {
-            throw table.mistake(
+        List<Currency> pair = currencies(table, row, at);
+        PriceColumns price = at.price();
+        if (price.prices().size() == 1) {
+            cells.add(
                     row,
-                    at.base(),
-                    "expected a pair such as EUR/USD, found " + Cells.shown(pair) + QuoteCells.causeIfName(pair));
+                    at.quote(),
+                    micros,
+                    pair.get(0),
+                    pair.get(1),
+                    cells.price(row, price.prices().get(0), price.units(table, row)));
+            return;
         }
-        Currency base = isPaired ? QuoteCells.first(pair) : QuoteCells.currency(table, row, at.base());
-        Currency in = isPaired
-                ? QuoteCells.second(pair)
-                : at.quote() < 0 ? QuoteCells.HOME : QuoteCells.currency(table, row, at.quote());
-        long units = at.price().units(table, row);
-        List<Integer> prices = at.price().prices();
-        cells.add(row, at.quote(), micros, base, in, cells.price(row, prices.get(0), units));
-        if (prices.size() > 1) {
-            cells.add(row, at.quote(), micros, in, base, 1 / cells.price(row, prices.get(1), units));
+        for (Offer.Side side : List.of(Offer.Side.BID, Offer.Side.ASK)) {
+            cells.add(row, at.quote(), micros, pair.get(0), pair.get(1), price.offer(table, row, cells, side));
         }
+    }
+
+    private static List<Currency> currencies(DelimitedTable table, TableRow row, Columns at) {
+        if (at.base() != at.quote()) {
+            return List.of(
+                    QuoteCells.currency(table, row, at.base()),
+                    at.quote() < 0 ? QuoteCells.HOME : QuoteCells.currency(table, row, at.quote()));
+        }
+        String pair = row.cell(at.base());
+        return CurrencyNames.split(pair)
+                .orElseThrow(() -> table.mistake(
+                        row,
+                        at.base(),
+                        "expected a pair such as EUR/USD, found " + Cells.shown(pair)
+                                + (CurrencyNames.isAnyCode(pair)
+                                        ? ". Put a slash between its currencies, because dsim cannot tell where the first one ends"
+                                        : "")));
     }
 
     /** Rows without a header that have the currencies and perhaps a time, and end with bid and ask. */
     private static Optional<Columns> ticks(DelimitedTable table) {
-        List<Integer> codes = table.columnsOf(QuoteCells::isCode);
+        List<Integer> codes = codes(table);
         List<Integer> currencies = codes.isEmpty() ? pairs(table) : codes;
         if (table.hasHeader() || currencies.size() != (codes.isEmpty() ? 1 : 2)) {
             return Optional.empty();
@@ -163,7 +189,7 @@ final class QuoteRows {
     }
 
     private static Optional<Columns> named(DelimitedTable table) {
-        List<Integer> codes = table.columnsOf(QuoteCells::isCode);
+        List<Integer> codes = codes(table);
         List<Integer> pairs = pairs(table);
         if (!table.hasHeader() && pairs.equals(List.of(1)) && TableRow.usualSize(table.sample()) == 3) {
             return Optional.of(new Columns(0, 1, 1, PriceColumns.of(2)));
@@ -198,15 +224,40 @@ final class QuoteRows {
         return Optional.of(beside(table, base, quote));
     }
 
+    /** The columns of currencies. Without a header that names them, long codes count only in two neighbouring columns. */
+    private static List<Integer> codes(DelimitedTable table) {
+        List<Integer> any = table.columnsOf(CurrencyNames::isAnyCode);
+        boolean areClear = !table.hasHeader()
+                && any.size() == 2
+                && any.get(0) + 1 == any.get(1)
+                && pairs(table).isEmpty();
+        return areClear ? any : table.columnsOf(CurrencyNames::isCode);
+    }
+
     /** The columns that may have pairs. Any word of six capitals looks like one, so a name or a slash takes precedence. */
     private static List<Integer> pairs(DelimitedTable table) {
-        List<Integer> all = table.columnsOf(QuoteCells::isPair);
+        List<Integer> all = table.columnsOf(CurrencyNames::isPair);
         return Stream.of(
-                        table.columnsOf(cell -> QuoteCells.isPair(cell) && cell.contains("/")),
-                        all.stream().filter(table.columnsNamed(PAIR)::contains).toList())
+                        table.columnsOf(cell -> CurrencyNames.isPair(cell) && cell.contains("/")),
+                        all.stream().filter(table.columnsNamed(PAIR)::contains).toList(),
+                        longPairs(table),
+                        all)
                 .filter(columns -> !columns.isEmpty())
                 .findFirst()
-                .orElse(all);
+                .orElse(List.of());
+    }
+
+    /** The columns of pairs with long codes, unless two other columns contain the currencies. */
+    private static List<Integer> longPairs(DelimitedTable table) {
+        if (table.columnsOf(CurrencyNames::isCode).size() > 1
+                || !table.columnsNamed(CODE).isEmpty()) {
+            return List.of();
+        }
+        List<Integer> separated = table.columnsOf(CurrencyNames::isAnyPair);
+        List<Integer> named = table.columnsNamed(PAIR).stream()
+                .filter(separated.isEmpty() ? table.columnsOf(CurrencyNames::isAnyCode)::contains : separated::contains)
+                .toList();
+        return named.isEmpty() && table.columnsOf(CurrencyNames::isPair).isEmpty() ? separated : named;
     }
 
     /** Finds time and price beside the currencies. */
@@ -261,11 +312,15 @@ final class QuoteRows {
         boolean beginsWithName = Cells.amount(row.cell(0)).isEmpty()
                 && QuoteCells.isName(row.cell(0))
                 && (row.width() < 3 || Cells.isNumber(row.cell(2)));
-        int base =
-                QuoteCells.isCode(row.cell(0)) || beginsWithName || row.cells().size() == 3 ? 0 : 1;
+        int base = CurrencyNames.isAnyCode(row.cell(0))
+                        || beginsWithName
+                        || row.cells().size() == 3
+                ? 0
+                : 1;
         if (QuoteCells.isName(row.cell(base))) {
             QuoteCells.currency(
-                    table, row, base); // a long name also hides the table's shape, so it is the first mistake to report
+                    table, row,
+                    base); // a wrong name also hides the table's shape, so it is the first mistake to report
         }
         if (row.cells().size() < 3 || row.cells().stream().skip(base + 3L).anyMatch(Cells::isNumber)) {
             throw table.mistake(

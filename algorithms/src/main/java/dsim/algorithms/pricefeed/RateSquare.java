@@ -46,7 +46,7 @@ final class RateSquare {
             String[] cells = lines.get(filled[row])
                     .strip()
                     .split(separator.isBlank() ? "\\s++" : "\\s*" + separator + "\\s*", -1);
-            if (cells.length != size + 1 || !QuoteCells.isCode(cells[0])) {
+            if (cells.length != size + 1 || !CurrencyNames.isAnyCode(cells[0])) {
                 throw new TableException(filled[row] + 1, "expected a currency such as USD, and " + size + " rates");
             } else if (!cells[row].matches("1([.,]0*)?") && !Cells.isMissing(cells[row])) {
                 throw new TableException(

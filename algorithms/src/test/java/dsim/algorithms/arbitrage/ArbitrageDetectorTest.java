@@ -14,6 +14,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.ArbitrageObservation.Reason;
 import dsim.algorithms.arbitrage.ArbitrageObservation.SubscriptionSent;
+import dsim.algorithms.arbitrage.exchange.ExchangeConfig;
 import dsim.algorithms.pricefeed.Currency;
 import dsim.algorithms.pricefeed.FeedMessage;
 import dsim.algorithms.pricefeed.FeedMessage.Quotes;
@@ -43,6 +44,8 @@ class ArbitrageDetectorTest {
         return new ArbitrageDetector(
                 new ArbitrageConfig(
                         Optional.of(FEED),
+                        ExchangeConfig.NONE,
+                        Optional.empty(),
                         Optional.empty(),
                         RENEW,
                         SILENCE,

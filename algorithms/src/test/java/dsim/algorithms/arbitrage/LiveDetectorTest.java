@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.exchange.ExchangeConfig;
 import dsim.algorithms.pricefeed.Currency;
 import dsim.algorithms.pricefeed.Quote;
 import dsim.document.Column;
@@ -29,6 +30,8 @@ class LiveDetectorTest {
     void reportsOpportunitiesWithTheirEndsAndSteps() {
         LiveDetector detector = new LiveDetector(new LiveRequest<>(
                 new ArbitrageConfig(
+                        Optional.empty(),
+                        ExchangeConfig.NONE,
                         Optional.empty(),
                         Optional.empty(),
                         Duration.ofMinutes(9),

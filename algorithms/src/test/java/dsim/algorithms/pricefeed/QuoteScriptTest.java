@@ -103,16 +103,15 @@ class QuoteScriptTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "0,EUR,USD | line 2, column 1: expected a currency of three capital letters such as USD, found '0'",
+                "0,EUR,USD | line 2, column 1: expected a currency in capitals such as USD, found '0'",
                 "0,EUR | line 2, column 1: a row has the columns time,base,quote,price, not 2",
                 "0,EUR,USD,1,2 | line 2, column 1: a row has the columns time,base,quote,price, not 5",
                 "x,EUR,USD,1 | line 2, column 1: expected a time in seconds",
                 "-1,EUR,USD,1 | line 2, column 1: expected a time in seconds",
                 "179520647654306,EUR,USD,1 | line 2, column 1: more than 292 years; for microseconds add us",
-                "0, eur,USD,1 | line 2, column 4: expected a currency of three capital letters such as USD, found"
+                "0, eur,USD,1 | line 2, column 4: expected a currency in capitals such as USD, found"
                         + " 'eur'. Did you mean EUR?",
-                "0,EUR,EURO,1 | line 2, column 7: expected a currency of three capital letters such as USD, found"
-                        + " 'EURO'",
+                "0,EUR,Euro,1 | line 2, column 7: expected a currency in capitals such as USD, found" + " 'Euro'",
                 "0,EUR,EUR,2 | line 2, column 7: a quote needs two different currencies",
                 "0,EUR,USD,0 | line 2, column 11: expected a positive price such as 1.25, found '0'",
                 "0,EUR,USD,-1 | line 2, column 11: expected a positive price such as 1.25, found '-1'",

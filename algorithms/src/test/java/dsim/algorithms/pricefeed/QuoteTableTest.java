@@ -54,8 +54,8 @@ class QuoteTableTest {
             })
     void readsPublishedForms(String table, String plain) {
         assertEquals(
-                QuoteScript.parse(plain.replace('~', '\n')),
-                QuoteTable.read(table.replace('~', '\n')).script(),
+                QuoteScript.parse(plain.replace('~', '\n')).toString(),
+                QuoteTable.read(table.replace('~', '\n')).script().toString(),
                 table);
     }
 

@@ -16,6 +16,7 @@ import dsim.scenarios.narration.Narrator;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trail.Trail;
+import dsim.trace.Captioned;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
@@ -498,7 +499,7 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
     }
 
     private static String cut(Object subject) {
-        String text = subject.toString();
+        String text = subject instanceof Captioned readable ? readable.caption() : subject.toString();
         return text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text;
     }
 

@@ -123,11 +123,19 @@ class PriceLabTest {
                 "Dollar,Euro,0.9\nEuro,Yen,160\n",
                 "0,Dollar,Euro,0.9\n",
                 "time,base,quote,price\n0,Dollar,Euro,0.9\n",
-                "from,to,rate\nBTC,USD,3\nTFUEL,USD,0.1\n",
-                "symbol,price\nETHBTC,0.1\nTFUELBTC,3\n",
-                "pair,price\nTFUEL/USDT,3\n",
                 ",Dollar,Euro,Yen,Pound\nDollar,1,0.9,150,0.8\nEuro,1.1,1,160,0.9\n"
             })
+    void saysWhyItRefusesAWord(String prices) throws IOException {
+        run(prices, "").assertSays(2, "a currency in capitals");
+    }
+
+    @Test
+    void saysWhyItRefusesAJoinedPair() throws IOException {
+        run("symbol,price\nETHBTC,0.1\nTFUELBTC,3\n", "").assertSays(2, "Put a slash");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from,to,rate\nBTC,USD,3\nTFUEL,USD,0.1\n", "pair,price\nTFUEL/USDT,3\n"})
     void saysWhyItRefusesALongName(String prices) throws IOException {
         run(prices, "").assertSays(2, "format has three letters");
     }

@@ -63,4 +63,9 @@ public interface AdvisingObserver extends LiveObserver {
     default ImmutableList<String> remedy() {
         return ImmutableList.of();
     }
+
+    /** Whether the {@link #failure} is a mistake on the command line that only the server could reveal. The exit code is then 2. */
+    default boolean isUsageError() {
+        return false;
+    }
 }

@@ -212,6 +212,9 @@ final class LiveSession {
                 return console.refuse(
                         "the recording is incomplete: " + recorder.orElseThrow().says());
             }
+            if (failure.isPresent() && adviser().isUsageError()) {
+                return ExitCode.USAGE;
+            }
             return interruption.isWanted() && failure.isEmpty() ? ExitCode.INTERRUPTED : exitCode;
         } catch (EndpointException e) {
             console.report(String.valueOf(e.getMessage()));

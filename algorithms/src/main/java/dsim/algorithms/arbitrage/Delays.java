@@ -1,0 +1,169 @@
+package dsim.algorithms.arbitrage;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ListMultimap;
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
+import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says how much later detectors saw the cycles of a simulated exchange, and which cycles had already ended by then. */
+final class Delays implements ReportObserver {
+
+    private static final int SHOWN_MAX = 6;
+
+    private enum Outcome {
+        IN_TIME,
+        ALREADY_ENDED,
+        MISSED
+    }
+
+    private record Sighting(Address detector, MarketHistory.Window window, Optional<Long> seenNanos) {
+        Optional<Long> delayNanos() {
+            return seenNanos.map(seen -> seen - window.fromNanos());
+        }
+
+        Outcome outcome() {
+            return seenNanos
+                    .map(seen ->
+                            seen < window.toNanos().orElse(Long.MAX_VALUE) ? Outcome.IN_TIME : Outcome.ALREADY_ENDED)
+                    .orElse(Outcome.MISSED);
+        }
+    }
+
+    /** How far one detector has followed its market, and when it has found each cycle. */
+    private static final class View {
+        final MarketHistory market;
+        final Map<MarketHistory.Find, Long> finds = new LinkedHashMap<>();
+        int row;
+
+        View(MarketHistory market) {
+            this.market = market;
+        }
+    }
+
+    private final ListMultimap<Address, MarketHistory> markets = ArrayListMultimap.create();
+    private final Map<Address, View> views = new LinkedHashMap<>();
+    private final LongSummaryStatistics priceAgeNanos = new LongSummaryStatistics();
+
+    Delays(Deployment<ArbitrageConfig> run) {
+        for (Deployment.NodeGroup<ArbitrageConfig> group : run.groups()) {
+            group.config().feed().filter(any -> group.config().isOnExchange()).ifPresent(exchange -> {
+                MarketHistory market = new MarketHistory(group.config());
+                markets.put(exchange, market);
+                group.nodes().forEach(detector -> views.put(detector, new View(market)));
+            });
+        }
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        View view = views.get(event.node());
+        if (event.subject() instanceof MarketMoved moved) {
+            markets.get(event.node()).forEach(market -> market.add(moved.prices(), event.timeNanos()));
+        } else if (view != null
+                && event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof Prices prices
+                && prices.row() != view.row) {
+            view.row = prices.row();
+            priceAgeNanos.accept(event.timeNanos() - view.market.nanosOf(view.row));
+        } else if (view != null && event.subject() instanceof CycleFound found) {
+            view.finds.putIfAbsent(new MarketHistory.Find(found.cycle(), view.row), event.timeNanos());
+        }
+    }
+
+    private List<Sighting> sightings() {
+        List<Sighting> all = new ArrayList<>();
+        views.forEach((detector, view) -> {
+            Map<MarketHistory.Window, Optional<Long>> seen = new LinkedHashMap<>();
+            view.finds.forEach((find, nanos) -> seen.putIfAbsent(view.market.windowOf(find), Optional.of(nanos)));
+            view.market.finds().forEach(find -> seen.putIfAbsent(view.market.windowOf(find), Optional.empty()));
+            seen.forEach((window, nanos) -> all.add(new Sighting(detector, window, nanos)));
+        });
+        all.sort(Comparator.comparingLong(each -> each.window().fromNanos()));
+        return all;
+    }
+
+    /** Whether any cycle has paid on a simulated exchange. */
+    boolean hasCycles() {
+        return markets.values().stream().anyMatch(market -> !market.finds().isEmpty());
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        List<Sighting> all = sightings();
+        if (all.isEmpty()) {
+            return priceAgeNanos.getCount() == 0
+                    ? ImmutableList.of()
+                    : ImmutableList.of(Answer.of("Prices arrived " + range(priceAgeNanos)
+                            + " late. To see what that costs, lower the fee until a cycle pays."));
+        }
+        LongSummaryStatistics delays = new LongSummaryStatistics();
+        all.forEach(each -> each.delayNanos().ifPresent(delays::accept));
+        Answer answer = Answer.of(
+                "Of " + Numbers.counted(all.size(), "chance") + " to profit, the "
+                        + (views.size() == 1 ? "detector" : "detectors") + " saw " + count(all, Outcome.IN_TIME)
+                        + " in time, " + count(all, Outcome.ALREADY_ENDED) + " after the cycle had ended, and "
+                        + count(all, Outcome.MISSED) + " not at all.",
+                delays.getCount() == 0 ? "" : "A cycle was seen " + range(delays) + " after it began.",
+                all.size() > SHOWN_MAX ? "Add --details to see all cycles." : "");
+        return ImmutableList.of(table(all), answer.showing(table(all.subList(0, Math.min(all.size(), SHOWN_MAX)))));
+    }
+
+    private static String range(LongSummaryStatistics nanos) {
+        return Stream.of(nanos.getMin(), nanos.getMax())
+                .map(each -> Numbers.seconds(each / 1e9))
+                .distinct()
+                .collect(Collectors.joining(" to "));
+    }
+
+    private static String count(List<Sighting> all, Outcome outcome) {
+        return Numbers.grouped(
+                all.stream().filter(each -> each.outcome() == outcome).count());
+    }
+
+    private Table table(List<Sighting> sightings) {
+        Table.Columns<Sighting> table =
+                Table.of("sightings", "The cycles on the exchange, and when they were seen", sightings);
+        if (views.size() > 1) {
+            table.words("detector", "detector", each -> each.detector().host());
+        }
+        return table.words("cycle", "cycle", each -> each.window().route())
+                .with(
+                        Column.numbers("began", "began", "s"),
+                        each -> new Value.Time(each.window().fromNanos()))
+                .with(
+                        Column.numbers("lasted", "lasted", "s"),
+                        each -> each.window()
+                                .toNanos()
+                                .map(to -> new Value.Time(to - each.window().fromNanos())))
+                .with(
+                        Column.numbers("delay", "delay", "s"),
+                        each -> each.delayNanos().map(Value.Time::new))
+                .words(
+                        "outcome",
+                        "outcome",
+                        each -> Ascii.toLowerCase(each.outcome().name()).replace('_', ' '))
+                .build();
+    }
+}

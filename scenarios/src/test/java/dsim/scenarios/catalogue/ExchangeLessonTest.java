@@ -1,0 +1,98 @@
+package dsim.scenarios.catalogue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.grack.nanojson.JsonArray;
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+import dsim.scenarios.testkit.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Fees and the prices of exchanges, in the simulator and in tables. */
+class ExchangeLessonTest {
+
+    @TempDir
+    private Path directory;
+
+    private JsonObject json(String command) throws JsonParserException {
+        Shell.Said said = Shell.in(directory).run((command + " --json").split(" ", -1));
+        said.assertSays(0);
+        return JsonParser.object().from(said.out());
+    }
+
+    private static List<String> column(JsonObject report, String key) {
+        return report.getArray("sightings").stream()
+                .map(row -> String.valueOf(((JsonObject) row).get(key)))
+                .toList();
+    }
+
+    /** The cycles of the script last 1 s, 80 ms, 500 ms and 400 ms, and the detector is down during the third. */
+    @ParameterizedTest
+    @CsvSource({"50, in time", "150, already ended"})
+    void seesEachCycleOneLatencyLate(int millis, String ofShortest) throws Exception {
+        JsonObject report = json("run arbitrage-slow-line --latency " + millis + "ms");
+
+        String nanos = millis + "000000";
+        assertEquals(List.of(nanos, nanos, "null", nanos), column(report, "delay"));
+        assertEquals(List.of("1000000000", "80000000", "500000000", "400000000"), column(report, "lasted"));
+        assertEquals(List.of("in time", ofShortest, "missed", "in time"), column(report, "outcome"));
+    }
+
+    @Test
+    void theMarketMovesOnWhileTheExchangeIsDown() throws Exception {
+        JsonObject report = json(
+                "run arbitrage-slow-line --set faults[0].crash=market --set faults[1].restart=market --latency 1ms");
+
+        assertEquals(List.of("2000000000", "4000000000", "10000000000"), column(report, "began"));
+        assertEquals(1, report.getArray("gaps").size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pair,bid,ask\n1INCH/USDT,0.4,0.5\n1INCH/T,3,4\nT/USDT,0.17,0.18\nOLD/USDT,9,0\nOLD/T,0.1,0.2",
+                "1INCH-USDT,0.49,0.5\n1INCH-T,3.0,3.1\nT-USDT,0.17,0.171",
+                "symbol,baseAsset,quoteAsset,price\nX,1INCH,USDT,0.5\nX,1INCH,T,3\nX,T,USDT,0.17\nX,OLD,T,0.000",
+                "1INCH,USDT,0.5\n1INCH,T,3\nT,USDT,0.17",
+                "time,1INCH/USDT,1INCH/T,T/USDT\n0,0.5,3,0.17",
+                ",1INCH,T,USDT\n1INCH,1,3,0.4\nT,0.2,1,0.17\nUSDT,2,5,1"
+            })
+    void chargesTheFeeInATableWithLongCodes(String table) throws Exception {
+        Files.writeString(directory.resolve("t.csv"), table);
+
+        JsonArray found = json("live arbitrage --offline t.csv --fee 0.1%").getArray("opportunities");
+        JsonObject miss = json("live arbitrage --offline t.csv --fee 1%").getObject("nearestMiss");
+
+        assertEquals(1, found.size());
+        assertEquals("1INCH → T → USDT → 1INCH", found.getObject(0).get("cycle"));
+        assertEquals(1.02 * Math.pow(0.999, 3), found.getObject(0).getDouble("factor"), 1e-12);
+        assertEquals(1.02 * Math.pow(0.99, 3), miss.getDouble("factor"), 1e-12);
+    }
+
+    @Test
+    void searches1024CurrenciesAndShowsAnAskWithItsOwnPair() throws Exception {
+        String others = IntStream.range(0, 1021)
+                .mapToObj(i -> "COIN" + i + "/USD,1,2\n")
+                .collect(Collectors.joining());
+        Files.writeString(
+                directory.resolve("t.csv"),
+                "pair,bid,ask\n" + others + "EUR/USD,1,1.1\nEUR/GBP,0.9,1\nGBP/USD,1.25,1.3");
+
+        JsonObject purchase =
+                json("live arbitrage --offline t.csv").getArray("steps").getObject(0);
+
+        assertEquals(
+                List.of("USD", "EUR/USD", 1.1),
+                List.of(purchase.get("from"), purchase.get("market"), purchase.getDouble("price")));
+    }
+}
