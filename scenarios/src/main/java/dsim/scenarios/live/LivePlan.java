@@ -1,5 +1,6 @@
 package dsim.scenarios.live;
 
+import dsim.codec.WebSocket;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -140,7 +141,7 @@ public record LivePlan(
 
     /** The scenario for the simulator; empty if its nodes talk to other programs. */
     Optional<Scenario> simulated(AlgorithmRegistry registry) {
-        return new ScenarioReader(registry).read(name + ".yaml", definition).scenario();
+        return new ScenarioReader(registry).read(name + ".yaml", definition).scenario().filter(scenario -> scenario.groups().stream().noneMatch(group -> group.program().transport() instanceof WebSocket.Client));
     }
 
     Address listen(String node) {
