@@ -73,7 +73,7 @@ final class NearestMiss implements TraceSink {
                                 "The nearest miss among the triangles is " + cycle.route() + ": "
                                         + Trades.result(cycle.beforeFees()) + " before fees, and "
                                         + Trades.result(cycle) + " after them. "
- + (canPay
+                                        + (canPay
                                                 ? "It would pay at a fee below " + Numbers.percent(cycle.breakEvenFee())
                                                         + "."
                                                 : "It would not pay even without a fee.")

@@ -1,11 +1,11 @@
 package dsim.scenarios.live;
 
-import dsim.codec.WebSocket;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.check.Trigger;
 import dsim.codec.Transport;
+import dsim.codec.WebSocket;
 import dsim.document.Document;
 import dsim.fault.FaultKind;
 import dsim.scenarios.compile.ParseResult;
@@ -141,7 +141,11 @@ public record LivePlan(
 
     /** The scenario for the simulator; empty if its nodes talk to other programs. */
     Optional<Scenario> simulated(AlgorithmRegistry registry) {
-        return new ScenarioReader(registry).read(name + ".yaml", definition).scenario().filter(scenario -> scenario.groups().stream().noneMatch(group -> group.program().transport() instanceof WebSocket.Client));
+        return new ScenarioReader(registry)
+                .read(name + ".yaml", definition)
+                .scenario()
+                .filter(scenario -> scenario.groups().stream()
+                        .noneMatch(group -> group.program().transport() instanceof WebSocket.Client));
     }
 
     Address listen(String node) {

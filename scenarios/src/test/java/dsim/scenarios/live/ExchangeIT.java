@@ -23,6 +23,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,7 @@ class ExchangeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop", "close", "maintenance", "garbage", "oversize"})
+    @Tag("proof")
     void forgetsAllPricesWithTheConnection(String how) throws Exception {
         try (Running run = kraken("--currencies btc,eth,usdt")) {
             Client client = publishCycle();
@@ -180,6 +182,7 @@ class ExchangeIT {
     }
 
     @Test
+    @Tag("proof")
     void connectsAgainAfterSilence() throws Exception {
         try (Running run = start("localhost", "--exchange binance --pairs ETH/BTC --silence-after 10ms")) {
             Client first = server.accept().upgrade();
@@ -248,6 +251,7 @@ class ExchangeIT {
         "451, BLOCKED_BY_LAW",
         "503, SERVER_ERROR"
     })
+    @Tag("proof")
     void namesARefusal(int status, DisconnectCause.Kind cause) throws Exception {
         try (Running run = kraken("--fee 1%")) {
             server.accept().respond(status + " No\r\nRetry-After: 120");

@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Bytes;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -115,7 +116,7 @@ final class WebSocketServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
-        for (Socket socket : sockets) {
+        for (Socket socket : Iterables.filter(sockets, each -> !each.isClosed())) {
             socket.setSoTimeout(1); // closing TLS waits for the client's answer
             socket.close();
         }
