@@ -1,4 +1,4 @@
-package dsim.reports.graphfile;
+package dsim.reports.table;
 
 import com.google.common.collect.ImmutableList;
 import dsim.reports.stats.Tally;
