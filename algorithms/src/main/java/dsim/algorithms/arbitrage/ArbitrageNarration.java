@@ -138,7 +138,7 @@ final class ArbitrageNarration implements Function<TraceEvent, Optional<String>>
 
     private static String origin(Step step) {
         if (step.fee().share() > 0) {
-            return " (" + step.source() + ", less the fee)";
+            return " (" + step.source() + ", less fee)";
         }
         return step.isPurchase() ? ", as 1 / " + digits(step.price()) : "";
     }

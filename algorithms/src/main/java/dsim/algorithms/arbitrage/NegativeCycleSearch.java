@@ -222,9 +222,10 @@ final class NegativeCycleSearch {
      * The step of a cycle whose quote probably deviates: the one whose rate exceeds the rate by other routes the most. That is
      * the median over all routes of two steps, or of three if there are none of two; a step without other routes counts with
      * the profit of the cycle. If several are close to the maximum, the one between the currencies with the fewest quotes.
+     * The additional fees of a longer route do not count, because they would make every direct rate look too good.
      */
     int suspect(Cycle cycle) {
-        double profit = cycle.logFactor();
+        double profit = cycle.beforeFees().logFactor();
         List<Integer> steps = new ArrayList<>();
         List<Double> excesses = new ArrayList<>();
         double most = Double.NEGATIVE_INFINITY;
@@ -263,7 +264,7 @@ final class NegativeCycleSearch {
         for (int over = 0; over < rates.size(); over++) {
             double cost = cost(Rates.step(Rates.from(step), over)) + cost(Rates.step(over, Rates.to(step)));
             if (cost < Rates.IMPOSSIBLE) {
-                costs.add(cost);
+                costs.add(cost - rates.feeCost());
             }
         }
         return costs.build().toArray();
@@ -279,7 +280,7 @@ final class NegativeCycleSearch {
             for (int second = 0; begun < Rates.IMPOSSIBLE && second < rates.size(); second++) {
                 double cost = begun + cost(Rates.step(first, second)) + cost(Rates.step(second, to));
                 if (second != from && cost < Rates.IMPOSSIBLE) {
-                    costs.add(cost);
+                    costs.add(cost - 2 * rates.feeCost());
                 }
             }
         }

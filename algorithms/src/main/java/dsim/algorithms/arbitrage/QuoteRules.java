@@ -1,5 +1,6 @@
 package dsim.algorithms.arbitrage;
 
+import dsim.algorithms.pricefeed.Quote;
 import dsim.algorithm.Param;
 import dsim.network.Units;
 import java.time.Duration;
@@ -59,9 +60,9 @@ public record QuoteRules(
         this(maxAge, Optional.of(tolerance), inverse);
     }
 
-    /** These rules for an exchange, whose prices are exact and never imply their inverse. */
+    /** These rules for an exchange, whose prices never imply their inverse. */
     QuoteRules onExchange() {
-        return new QuoteRules(maxAge, toleranceOfCycle(), Inverse.NEVER);
+        return new QuoteRules(maxAge, tolerance, Inverse.NEVER);
     }
 
     /** The part of the tolerance that every cycle has. */
@@ -70,9 +71,9 @@ public record QuoteRules(
     }
 
     /** The tolerance that a price adds to each cycle through it, because it may have been rounded to 32 bits. */
-    double toleranceOfPrice(double price) {
+    double toleranceOfPrice(Quote quote) { double price = quote.price();
         float narrow = (float) price;
-        return tolerance.isEmpty() && narrow == price && (Float.floatToIntBits(narrow) & LOW_BITS) != 0
+        return tolerance.isEmpty() && !quote.offer().isExact() && narrow == price && (Float.floatToIntBits(narrow) & LOW_BITS) != 0
                 ? FLOAT_ROUNDING
                 : 0;
     }
@@ -80,7 +81,7 @@ public record QuoteRules(
     boolean isProfitable(Cycle cycle) {
         double least = toleranceOfCycle();
         for (Step step : cycle.steps()) {
-            least += toleranceOfPrice(step.quote().price());
+            least += toleranceOfPrice(step.quote());
         }
         return cycle.logFactor() > least;
     }
