@@ -16,6 +16,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.TooLongFrameException;
@@ -86,6 +87,8 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
                 /* absoluteUpgradeUrl= */ false,
                 /* generateOriginHeader= */ false);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        // Small reads keep the timers punctual while the node works off a backlog.
+        channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(STEP_BYTES).maxMessagesPerRead(1));
         channel.pipeline()
                 .addFirst(
                         new HttpClientCodec(),

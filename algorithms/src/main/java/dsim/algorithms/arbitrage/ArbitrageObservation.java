@@ -26,7 +26,14 @@ public sealed interface ArbitrageObservation extends Observation {
      * @param tooMany number of quotes above the maximum number of currencies
      */
     record QuotesReceived(int inForce, int stale, int outOfOrder, int malformed, int tooMany)
-            implements ArbitrageObservation {}
+            implements ArbitrageObservation {
+        /** Each update is recorded with this string, and the generated method is slow in Java 17. */
+        @Override
+        public String toString() {
+            return "QuotesReceived[inForce=" + inForce + ", stale=" + stale + ", outOfOrder=" + outOfOrder
+                    + ", malformed=" + malformed + ", tooMany=" + tooMany + "]";
+        }
+    }
 
     /** A cycle has become profitable. */
     record CycleFound(Cycle cycle) implements ArbitrageObservation {}

@@ -1,7 +1,7 @@
 package dsim.algorithms.arbitrage;
 
-import dsim.algorithms.pricefeed.Quote;
 import dsim.algorithm.Param;
+import dsim.algorithms.pricefeed.Quote;
 import dsim.network.Units;
 import java.time.Duration;
 import java.util.Optional;
@@ -71,9 +71,13 @@ public record QuoteRules(
     }
 
     /** The tolerance that a price adds to each cycle through it, because it may have been rounded to 32 bits. */
-    double toleranceOfPrice(Quote quote) { double price = quote.price();
+    double toleranceOfPrice(Quote quote) {
+        double price = quote.price();
         float narrow = (float) price;
-        return tolerance.isEmpty() && !quote.offer().isExact() && narrow == price && (Float.floatToIntBits(narrow) & LOW_BITS) != 0
+        return tolerance.isEmpty()
+                        && !quote.offer().isExact()
+                        && narrow == price
+                        && (Float.floatToIntBits(narrow) & LOW_BITS) != 0
                 ? FLOAT_ROUNDING
                 : 0;
     }

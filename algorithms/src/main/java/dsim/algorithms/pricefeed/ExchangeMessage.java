@@ -25,7 +25,13 @@ public sealed interface ExchangeMessage extends FeedMessage {
      *
      * @param row how many rows of its script a simulated exchange has played; 0 for a real exchange
      */
-    record Prices(ImmutableList<Ticker> tickers, int row) implements ExchangeMessage {}
+    record Prices(ImmutableList<Ticker> tickers, int row) implements ExchangeMessage {
+        /** Each update is recorded with this string, and the generated method is slow in Java 17. */
+        @Override
+        public String toString() {
+            return "Prices" + tickers;
+        }
+    }
 
     record Ping() implements ExchangeMessage {}
 

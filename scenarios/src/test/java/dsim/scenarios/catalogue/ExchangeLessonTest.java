@@ -96,11 +96,17 @@ class ExchangeLessonTest {
                 List.of(purchase.get("from"), purchase.get("market"), purchase.getDouble("price")));
     }
 
-@Test
-void reportsOneCycleForOneWrongPriceDespiteAHighFee() throws Exception {
- String others = IntStream.range(0, 5).mapToObj(i -> "COIN" + i + "/BTC,1\nCOIN" + i + "/ETH,1\nCOIN" + i + "/USD,1\n").collect(Collectors.joining());
- Files.writeString(directory.resolve("t.csv"), "pair,price\n" + others + "BTC/USD,1\nETH/USD,1\nETH/BTC,1.03");
+    @Test
+    void reportsOneCycleForOneWrongPriceDespiteAHighFee() throws Exception {
+        String others = IntStream.range(0, 5)
+                .mapToObj(i -> "COIN" + i + "/BTC,1\nCOIN" + i + "/ETH,1\nCOIN" + i + "/USD,1\n")
+                .collect(Collectors.joining());
+        Files.writeString(directory.resolve("t.csv"), "pair,price\n" + others + "BTC/USD,1\nETH/USD,1\nETH/BTC,1.03");
 
- assertEquals(1, json("live arbitrage --offline t.csv --fee 0.8%").getArray("opportunities").size());
-}
+        assertEquals(
+                1,
+                json("live arbitrage --offline t.csv --fee 0.8%")
+                        .getArray("opportunities")
+                        .size());
+    }
 }
