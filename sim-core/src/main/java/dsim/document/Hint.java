@@ -12,9 +12,6 @@ public sealed interface Hint extends Section {
         public static final VerdictWord NO_RESULT = new VerdictWord(Status.UNREACHABLE, "no result");
     }
 
-    /** A table of the report explains what the messages of the run are about, so a page shows the table above the player. */
-    record AbovePlayer(Table table) implements Hint {}
-
     /** A live command had a result before it lost its partner, so its answer is shown despite the failure. */
     record EarlierResult() implements Hint {}
 

@@ -178,9 +178,8 @@ public final class RunReport {
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
         List<Section> story = FailureStory.in(result);
         List<Section> results = diagram.isPresent() && story.isEmpty() ? tablesOfAnswer() : List.of();
-        results.stream().filter(this::isIntroduction).forEach(all::add);
         diagram.ifPresent(all::add);
-        results.stream().filter(each -> !isIntroduction(each)).forEach(all::add);
+        all.addAll(results);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
         story.stream().filter(each -> !(each instanceof Answer)).forEach(all::add);
         result.sections().stream().filter(RunReport::isTopology).forEach(all::add);
@@ -226,11 +225,6 @@ public final class RunReport {
                                 .anyMatch(brief -> brief.columns().equals(table.columns())
                                         || brief.rows().equals(table.rows())))
                 .toList();
-    }
-
-    private boolean isIntroduction(Section section) {
-        return section instanceof Table table
-                && Iterables.contains(Iterables.concat(result.sections(), sections), new Hint.AbovePlayer(table));
     }
 
     /** The sections that a command has added are its result, unless they contain an answer. */

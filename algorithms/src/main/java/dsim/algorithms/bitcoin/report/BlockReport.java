@@ -36,7 +36,6 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
-import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -165,7 +164,7 @@ final class BlockReport {
         TamperedBlock it = TamperedBlock.of(options, block, context, share -> true);
         Table change = beforeAndAfter(it, Optional.empty());
         return ImmutableList.<Section>builder()
-                .add(change, new Hint.AbovePlayer(change), reactions.brief(), BlockAnswer.transactions(block, true))
+                .add(change, reactions.brief(), BlockAnswer.transactions(block, true))
                 .addAll(details(it))
                 .add(answerOfPeer(it))
                 .build();
