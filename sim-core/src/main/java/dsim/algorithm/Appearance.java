@@ -37,6 +37,8 @@ public final class Appearance {
     private int marked;
     private String name = "";
     private String news = "";
+    private String caption = "";
+    private Optional<Sketch> sketch = Optional.empty();
     private ImmutableList<Address> links = ImmutableList.of();
     private ImmutableList<Table> tables = ImmutableList.of();
     private ImmutableList<Appearance> stages = ImmutableList.of();
@@ -64,6 +66,8 @@ public final class Appearance {
         copy.marked = marked;
         copy.name = name;
         copy.news = news;
+        copy.caption = caption;
+        copy.sketch = sketch;
         copy.links = links;
         copy.tables = tables;
         copy.stages = stages;
@@ -244,5 +248,29 @@ public final class Appearance {
 
     public String news() {
         return news;
+    }
+
+    /** Internal: gives the player a sentence to show instead of the narration's sentence, for example with rounded numbers. */
+    public Appearance caption(String sentence) {
+        Appearance copy = copy();
+        copy.caption = sentence;
+        return copy;
+    }
+
+    /** Internal: empty if the player shows the narration's sentence. */
+    public String caption() {
+        return caption;
+    }
+
+    /** Internal: gives one of the {@link #stages} a drawing. */
+    public Appearance sketch(Sketch drawing) {
+        Appearance copy = copy();
+        copy.sketch = Optional.of(drawing);
+        return copy;
+    }
+
+    /** Internal: the drawing of a stage. */
+    public Optional<Sketch> sketch() {
+        return sketch;
     }
 }

@@ -62,6 +62,7 @@ public final class SpaceTimePage {
             "geometry",
             "labels",
             "boxes",
+            "sketches",
             "steps",
             "folds",
             "stage",

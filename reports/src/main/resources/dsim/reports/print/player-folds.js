@@ -34,9 +34,13 @@ function countRepetitions(run, steps) {
   return counts;
 }
 
-/** The positions of the steps that are not folded: the first of each kind, then the second, and so on, while the lesson has room. */
+/**
+ * The positions of the steps that are not folded: the first of each kind, then the second, and so on, while the lesson has room. A sketch is
+ * the point of its lesson, so no repetition comes before the first sketch.
+ */
 function findLesson(run, steps) {
-  const counts = countRepetitions(run, steps), positions = [...steps.keys()];
+  const counts = countRepetitions(run, steps), point = steps.findIndex(step => step.sketch);
+  const positions = [...steps.keys()].filter(i => i >= point || !counts[i]);
   const shown = new Set([...positions].sort((a, b) => counts[a] - counts[b]).filter((i, rank) => rank < LESSON_STEPS || !counts[i]));
   for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i) && !shown.has(i + 1)) shown.delete(i);
   return positions.filter(i => shown.has(i));

@@ -26,7 +26,7 @@ function momentAt(run, pace, millis, nanos, step) {
   const exists = ([node, , from, to]) => looks[node] === final[node] ? from <= nanos && nanos < to : from < nanos && nanos <= to;
   const links = run.scene.lines.filter(exists).map(line => line.slice(0, 2));
   const actor = run.node[step?.event];
-  return {nanos, actor, nodes, marks, links, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos)};
+  return {nanos, actor, nodes, marks, links, cuts, partition, apart, flights, oneIn, rumour: rumourAt(run, nanos), sketch: step?.sketch};
 }
 
 /** The messages on their way, each with the share of it that it has covered. A lost one stops short of its receiver. */

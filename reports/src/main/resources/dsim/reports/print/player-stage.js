@@ -210,21 +210,7 @@ function createStage(canvas) {
     fill(tintOf(look, colour) ?? colour.faint, 1);
   }
 
-  /** In full screen, the picture is drawn as if it were small, and then enlarged with all its labels. */
-  function draw(ofRun, now, colours, selected) {
-    zoom = document.fullscreenElement ? Math.max(1, Math.min(canvas.clientWidth / 720, canvas.clientHeight / (400 + rowsHeight(ofRun)))) : 1;
-    const size = [canvas.clientWidth / zoom, canvas.clientHeight / zoom];
-    const isSame = run === ofRun && width === size[0] && height === size[1], scale = devicePixelRatio * zoom;
-    [run, moment, colour, width, height] = [ofRun, now, colours, ...size];
-    if (!isSame) geometry = createGeometry(run, width, height - footHeight(run));
-    if (canvas.width !== Math.round(width * scale)) canvas.width = Math.round(width * scale);
-    if (canvas.height !== Math.round(height * scale)) canvas.height = Math.round(height * scale);
-    pen.setTransform(scale, 0, 0, scale, 0, 0);
-    pen.clearRect(0, 0, width, height);
-    radius = moment.partition && width < 500 ? Math.max(2, (1 - 0.3 * moment.apart) * geometry.radius) : geometry.radius;
-    moment.nodes.forEach(node => node.point = geometry.pointOf(node));
-    if (moment.partition) geometry.separate(moment.partition.parts.map(part => part.map(node => moment.nodes[node])), moment.apart);
-    moment.marks.filter(mark => mark.look.place && !mark.look.isCard).forEach(placeMark);
+  function drawNodesAndMessages(selected) {
     const byType = run.names.map(() => []);
     for (const flight of moment.flights) {
       flight.point = pointOnWay(flight, flight.share);
@@ -240,12 +226,32 @@ function createStage(canvas) {
     moment.marks.filter(mark => mark.point && mark.look.isOnRing).forEach(drawMark);
     drawLabels({moment, geometry, radius, colour, selected}, write, place);
     moment.contentsBeside = drawContents(pen, run, inFocus, place, colour);
+  }
+
+  /** In full screen, the picture is drawn as if it were small, and then enlarged with all its labels. */
+  function draw(ofRun, now, colours, selected) {
+    zoom = document.fullscreenElement ? Math.max(1, Math.min(canvas.clientWidth / 720, canvas.clientHeight / (400 + rowsHeight(ofRun)))) : 1;
+    const size = [canvas.clientWidth / zoom, canvas.clientHeight / zoom];
+    const isSame = run === ofRun && width === size[0] && height === size[1], scale = devicePixelRatio * zoom;
+    [run, moment, colour, width, height] = [ofRun, now, colours, ...size];
+    if (!isSame) geometry = createGeometry(run, width, height - footHeight(run));
+    if (canvas.width !== Math.round(width * scale)) canvas.width = Math.round(width * scale);
+    if (canvas.height !== Math.round(height * scale)) canvas.height = Math.round(height * scale);
+    pen.setTransform(scale, 0, 0, scale, 0, 0);
+    pen.clearRect(0, 0, width, height);
+    radius = moment.partition && width < 500 ? Math.max(2, (1 - 0.3 * moment.apart) * geometry.radius) : geometry.radius;
+    moment.nodes.forEach(node => node.point = geometry.pointOf(node));
+    if (moment.partition) geometry.separate(moment.partition.parts.map(part => part.map(node => moment.nodes[node])), moment.apart);
+    moment.marks.filter(mark => mark.look.place && !mark.look.isCard).forEach(placeMark);
+    if (moment.sketch) drawSketch(pen, moment.sketch, width, geometry.height, colour);
+    else drawNodesAndMessages(selected);
     drawCards(pen, moment.marks.map(mark => mark.look).filter(look => look.isCard), geometry.height + rowsHeight(run), width, colour);
     if (run.rows.length) drawRows(pen, run.rows.map(node => moment.nodes[node]), geometry.height, width, colour);
   }
 
   /** The position of the node at a point, or -1; and else the message that is near it. */
   function find(x, y) {
+    if (moment.sketch) return {node: -1};
     const distance = ({point}) => Math.hypot(point[0] - x / zoom, point[1] - y / zoom);
     const nearest = (things, most) => things.filter(thing => distance(thing) <= most).sort((a, b) => distance(a) - distance(b))[0];
     const node = moment.nodes.indexOf(nearest(moment.nodes, radius + 3));

@@ -9,6 +9,9 @@ const IN_FOCUS_MAX = 8;
 /** The hash of a block of bytes tells a reader nothing, and makes its box too wide. */
 const HASH_OF_BLOB = /(\d bytes) #[0-9a-f]+$/;
 
+/** A box shows a time of day with four decimals, as the captions do. */
+const LONG_TIME = /(\d\d:\d\d:\d\d\.\d{4})\d+/g;
+
 const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
 
 /** The kind of an event. For a message, it is followed by the message's type, and by the reason if the message is lost. */
@@ -22,7 +25,7 @@ const typeOfEvent = (run, event) => run.isLocal(event) ? `${run.kind[event]}`
  */
 function findSteps(run) {
   const {scene} = run;
-  const told = scene.steps.map(([at, event, text], number) => ({at, event, number, text: text || run.sentences.get(event)}));
+  const told = scene.steps.map(([at, event, text, sketch], number) => ({at, event, number, sketch, text: text || run.sentences.get(event)}));
   const changes = new Set(run.changes), own = told.filter(({event}) => event >= 0 && !changes.has(event));
   const showsSends = own.every(({event}) => run.isLocal(event)) && (!scene.hasNews || scene.hasPrograms);
   const deservesStep = event => run.kind[event] === run.DROP && (showsSends || run.names[run.name[event]] !== 'closed')
@@ -63,10 +66,12 @@ function pathDrawnBy(run, number) {
 /**
  * The messages of a step, as flights: the message that the step is about, or else the message that its node is handling, and the node's
  * answers that have no steps of their own. Answers that follow a later step wait for that step. Answers that follow this step come before
- * earlier answers, so that they get the box. A step that draws a path, such as a cycle, needs the room for that path.
+ * earlier answers, so that they get the box. A step that draws a path, such as a cycle, needs the room for that path. The step after a
+ * sketch concludes that sketch, and is not about the message that happens to arrive last.
  */
-function flightsOf(run, {event, number}, steps) {
-  if (event < 0 || run.isLocal(event) && pathDrawnBy(run, number)) return [];
+function flightsOf(run, {at, event, number, sketch}, steps) {
+  const concludesSketch = steps.some(step => step.sketch && step.number === number - 1 && step.at === at);
+  if (event < 0 || sketch || concludesSketch || run.isLocal(event) && pathDrawnBy(run, number)) return [];
   const isOutput = i => run.node[i] === run.node[event] && run.time[i] === run.time[event]
       && ['send', 'drop', 'observation', 'storage'].includes(run.kinds[run.kind[i]]);
   let events = [event];
@@ -97,12 +102,17 @@ function fieldsOf(run, sent) {
       .filter(field => field && !/=(\[\]|\{\}|none)?$/.test(field) && !run.scene.bookkeeping[type].includes(field.split('=')[0]));
 }
 
+/** An actor's description of a message, with only the end of each hash, and without a first word that repeats the message's type. */
+const shortened = (text, type) => text.replace(/\b[0-9a-f]{58}([0-9a-f]{6})\b/g, '…$1')
+    .replace(/^(\w+)(: |$)/, (all, word) => word === type.toLowerCase() ? '' : all);
+
 /** A few short lines with the fields of a message, or with the text that a program has sent. */
 function contentOf(run, sent) {
   const LINES = 4, LETTERS = 36, text = content(run, sent);
   const fields = isRecord(run, sent)
-      ? fieldsOf(run, sent).map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, '').replace(HASH_OF_BLOB, '$1'))
-      : [text];
+      ? fieldsOf(run, sent).map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, '')
+          .replace(HASH_OF_BLOB, '$1').replace(LONG_TIME, '$1'))
+      : [run.scene.hasPrograms ? text : shortened(text, run.names[run.name[sent]])];
   const wrapped = fields.flatMap(field => field.match(new RegExp(`\\S.{0,${LETTERS - 1}}(?= |$)|\\S{1,${LETTERS}}`, 'gu')) ?? []);
   const lines = wrapped.length <= LINES || fields.length <= 2 ? wrapped : fields;
   return lines.slice(0, LINES).map((line, i) =>

@@ -31,11 +31,17 @@ function createPlayer(parent, colours, onTime) {
   let steps, current = -1; // the position of the step that is shown, or -1 between the steps
   let lesson; // the positions of the steps that are not folded
   new ResizeObserver(() => run && draw()).observe(canvas);
+  addEventListener('resize', fitScreen);
   addEventListener('beforeprint', () => {
     pause();
     player.recolour(true);
   });
   addEventListener('afterprint', () => player.recolour());
+
+  /** Tells the styles how much of the first screen the text above the player takes. */
+  function fitScreen() {
+    root.style.setProperty('--above', parent.getBoundingClientRect().top + scrollY + 'px');
+  }
 
   /** The positions of the steps at which the arrow keys stop. */
   const route = () => controls.wantsEveryStep() ? [...steps.keys()] : lesson;
@@ -49,7 +55,7 @@ function createPlayer(parent, colours, onTime) {
     writeCaption();
     fillGroups(moment, groups, colour);
     setText(note, describeStage(run, moment));
-    setText(contents, moment.contentsBeside.flat().join('\n'));
+    setText(contents, (moment.contentsBeside ?? []).flat().join('\n'));
     const hopStart = pathDrawnBy(run, steps[current]?.number)?.at(-2);
     const inFocus = moment.nodes[selected] ?? moment.nodes[moment.actor ?? hopStart];
     fillTables(tables, inFocus?.look.tables);
@@ -133,6 +139,7 @@ function createPlayer(parent, colours, onTime) {
     const next = direction > 0 ? following : route().findLast(i => i < (current < 0 ? coming : current));
     setInstant(steps[next]?.at ?? (direction > 0 ? run.end : 0));
     current = steps[next] ? next : -1;
+    if (root.getBoundingClientRect().top > 0) root.scrollIntoView({block: 'nearest'}); // a long answer may have pushed the buttons away
     draw(true);
   }
 
@@ -197,6 +204,7 @@ function createPlayer(parent, colours, onTime) {
     lesson = findLesson(run, steps);
     stops = findStops();
     root.hidden = false;
+    fitScreen();
     controls.load(run, pace, lesson.length < steps.length);
     choice.replaceChildren();
     make('option', choice, {value: -1, textContent: player.hint});
@@ -253,7 +261,7 @@ function createPlayer(parent, colours, onTime) {
     },
     /** The current picture as data, for scripts and tests. */
     drawn: () => moment && {nanos: moment.nanos, isPlaying, caption: headline.textContent, length: pace.length,
-      step: current, steps: steps.length, cards: moment.marks.map(mark => mark.look).filter(look => look.isCard),
+      step: current, steps: steps.length, sketch: moment.sketch, cards: moment.marks.map(mark => mark.look).filter(look => look.isCard),
       nodes: moment.nodes.map(({name, outage, roles, point, look, written = []}) =>
         ({name, outage, point, roles: roles.map(role => role.label), look, written})),
       marks: moment.marks.filter(mark => mark.point),

@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Appearance;
+import dsim.algorithm.Sketch;
 import dsim.document.Table;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
@@ -122,7 +123,12 @@ final class AppearanceRecorder {
         List<Map.Entry<Address, Appearance>> changed = endNanos.isPresent() ? List.of() : changesOf(event);
         recordStages(event, changed, sentence.isEmpty() ? recorded : Optional.empty());
         if (!sentence.isEmpty()) {
-            steps.add(event, sentence, recorded);
+            String caption = changed.stream()
+                    .map(each -> each.getValue().caption())
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .orElse(sentence);
+            steps.add(event, caption, recorded, Optional.empty());
         }
         for (Map.Entry<Address, Appearance> each : changed) {
             record(event, each.getKey(), each.getValue());
@@ -164,7 +170,12 @@ final class AppearanceRecorder {
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .orElse("…");
-            steps.add(event, Ascii.truncate(caption, TEXT_MAX, "…"), isLast ? untold : Optional.empty());
+            Optional<Sketch> sketch = stage.values().stream()
+                    .map(Appearance::sketch)
+                    .filter(Optional::isPresent)
+                    .findFirst()
+                    .orElse(Optional.empty());
+            steps.add(event, Ascii.truncate(caption, TEXT_MAX, "…"), isLast ? untold : Optional.empty(), sketch);
             stage.forEach((node, look) -> record(event, node, look.news("")));
         }
     }

@@ -1,7 +1,11 @@
 package dsim.scenarios.diagram;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
+import dsim.algorithm.Sketch;
 import dsim.reports.print.PlainText;
+import dsim.reports.print.SpaceTimePage;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,16 +18,17 @@ final class Steps {
     static final int MOST = 2000;
 
     /** A step with the event that it describes, if the diagram has that event. */
-    private record Step(long atNanos, Address node, String text, Optional<RecordedEvent> event) {}
+    private record Step(
+            long atNanos, Address node, String text, Optional<RecordedEvent> event, Optional<Sketch> sketch) {}
 
     private final List<Step> all = new ArrayList<>();
     private int current;
 
     /** Adds a step. Changes of the picture belong to this step until time passes or another node acts. */
-    void add(TraceEvent event, String text, Optional<RecordedEvent> recorded) {
+    void add(TraceEvent event, String text, Optional<RecordedEvent> recorded, Optional<Sketch> sketch) {
         current = all.size();
         if (all.size() < MOST) {
-            all.add(new Step(event.timeNanos(), event.node(), text, recorded));
+            all.add(new Step(event.timeNanos(), event.node(), text, recorded, sketch));
         }
     }
 
@@ -41,18 +46,37 @@ final class Steps {
         return all.size() == MOST;
     }
 
-    /** The time, the event and the text of each step. The page already has the sentences about observations. */
     List<List<Object>> json() {
-        return all.stream()
-                .map(step -> {
-                    Optional<RecordedEvent> event = step.event().filter(each -> each.index >= 0);
-                    return List.<Object>of(
-                            step.atNanos(),
-                            event.map(each -> each.index).orElse(-1),
-                            event.filter(each -> !each.sentence.isEmpty()).isPresent()
-                                    ? ""
-                                    : PlainText.escaped(step.text()));
-                })
-                .toList();
+        return all.stream().map(Steps::json).toList();
+    }
+
+    /** The time, the event, the text and any sketch of a step. The page already has the sentences about observations. */
+    private static List<Object> json(Step step) {
+        Optional<RecordedEvent> event = step.event().filter(each -> each.index >= 0);
+        List<Object> json = new ArrayList<>();
+        json.add(step.atNanos());
+        json.add(event.map(each -> each.index).orElse(-1));
+        json.add(
+                event.filter(each -> each.sentence.equals(step.text())).isPresent()
+                        ? ""
+                        : PlainText.escaped(step.text()));
+        step.sketch().map(Steps::json).ifPresent(json::add);
+        return json;
+    }
+
+    private static ImmutableMap<String, Object> json(Sketch sketch) {
+        if (sketch instanceof Sketch.Rows rows) {
+            return ImmutableMap.of("table", SpaceTimePage.json(rows.table()), "marked", rows.marked());
+        }
+        Sketch.RoundTrip trip = (Sketch.RoundTrip) sketch;
+        return ImmutableMap.of(
+                "client", PlainText.escaped(trip.client()),
+                "server", PlainText.escaped(trip.server()),
+                "answeredAt", trip.answeredAt(),
+                "answer", trip.answer(),
+                "spans",
+                        Lists.transform(
+                                trip.spans(),
+                                span -> ImmutableMap.of("from", span.from(), "to", span.to(), "label", span.label())));
     }
 }
