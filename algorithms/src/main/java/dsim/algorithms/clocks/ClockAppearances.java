@@ -7,12 +7,14 @@ import dsim.algorithm.Deployment;
 import dsim.algorithms.clocks.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.ClockObservation.Estimated;
+import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
 import dsim.algorithms.clocks.TrueClocks.Reading;
-import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -21,10 +23,10 @@ final class ClockAppearances implements Function<TraceEvent, Map<Address, Appear
 
     private static final long MICRO = 1000;
     private static final long MILLI = 1000 * MICRO;
-    private static final long SECOND = 1000 * MILLI;
-    private static final long MINUTE = 60 * SECOND;
 
     private final Set<Address> nodes;
+    private final boolean isCourseMaster;
+    private final SlaveNames names = new SlaveNames();
     private final Map<Address, Long> offsets = new LinkedHashMap<>();
 
     /** The error that fills a node: it grows with the largest one so far, in steps. */
@@ -32,18 +34,15 @@ final class ClockAppearances implements Function<TraceEvent, Map<Address, Appear
 
     ClockAppearances(Deployment<?> run) {
         this.nodes = new HashSet<>(run.nodes());
+        this.isCourseMaster = run.config() instanceof CourseMaster.Config;
     }
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        names.on(event);
         Address node = event.node();
         if (event.kind() == TraceEvent.Kind.CRASH) {
             offsets.remove(node);
-        } else if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof CristianMessage.TimeRequest) {
-            return step(node, " asks " + event.peer().host() + " for the time");
-        } else if (event.kind() == TraceEvent.Kind.DELIVER
-                && event.subject() instanceof CristianMessage.TimeReply reply) {
-            return step(node, " receives the reply T = " + ClockText.timeOfDay(reply.clock()));
         } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             if (reading.isTrueTimeKnown()) {
@@ -52,26 +51,36 @@ final class ClockAppearances implements Function<TraceEvent, Map<Address, Appear
         } else if (event.subject() instanceof Corrected corrected
                 && nodes.contains(node)
                 && Math.abs(corrected.by().toNanos()) >= MICRO) {
-            String by = signed(corrected.by().toNanos());
+            String by = ClockText.roundedWithSign(corrected.by().toNanos());
             Long offset = offsets.get(node);
             Appearance now = offset == null ? Appearance.of("correction " + by) : of(offset);
-            return ImmutableMap.of(node, now.news(node.host() + " corrects its clock by " + by));
+            String news = node.host() + " corrects its clock by " + by;
+            return ImmutableMap.of(
+                    node, now.news(news).caption(news + (isCourseMaster ? ", the average difference" : "")));
+        } else if (event.subject() instanceof OffsetSeen seen && nodes.contains(node) && offsets.containsKey(node)) {
+            String caption = node.host() + " sees that " + names.of(seen.node()).name() + " is "
+                    + ClockText.ahead(seen.offset().toNanos());
+            return ImmutableMap.of(node, lookOf(node).caption(caption));
         } else if (event.subject() instanceof Estimated estimate
                 && nodes.contains(node)
                 && !offsets.containsKey(node)) {
             return ImmutableMap.of(
                     node,
-                    Appearance.of(signed(-estimate.offset().toNanos()) + " ± "
-                                    + text(estimate.bound().toNanos()))
+                    Appearance.of(ClockText.roundedWithSign(-estimate.offset().toNanos()) + " ± "
+                                    + ClockText.rounded(estimate.bound().toNanos()))
                             .pointer(estimate.server()));
         }
         return ImmutableMap.of();
     }
 
-    private ImmutableMap<Address, Appearance> step(Address node, String action) {
+    /** The time on a node's clock, judging by its latest reading. It is empty in a live run. */
+    Optional<Instant> clockOf(Address node, long timeNanos) {
+        return Optional.ofNullable(offsets.get(node)).map(offset -> TraceEvent.EPOCH.plusNanos(timeNanos + offset));
+    }
+
+    Appearance lookOf(Address node) {
         Long offset = offsets.get(node);
-        Appearance now = offset == null ? Appearance.of("") : of(offset);
-        return nodes.contains(node) ? ImmutableMap.of(node, now.step(node.host() + action)) : ImmutableMap.of();
+        return offset == null ? Appearance.of("") : of(offset);
     }
 
     private ImmutableMap<Address, Appearance> show(Address node, long offset) {
@@ -88,22 +97,8 @@ final class ClockAppearances implements Function<TraceEvent, Map<Address, Appear
     private Appearance of(long offset) {
         return Math.abs(offset) < MICRO
                 ? Appearance.of("exact")
-                : Appearance.of(signed(offset))
+                : Appearance.of(ClockText.roundedWithSign(offset))
                         .group((offset > 0 ? "ahead of" : "behind") + " the true time")
                         .share((double) Math.abs(offset) / fullNanos);
-    }
-
-    private static String signed(long nanos) {
-        return (nanos < 0 ? "−" : "+") + text(Math.abs(nanos));
-    }
-
-    private static String text(long nanos) {
-        if (nanos < SECOND) {
-            return Numbers.fixed((double) nanos / MILLI, nanos < 10 * MILLI ? 2 : 1) + "\u00a0ms";
-        } else if (nanos < 2 * MINUTE) {
-            return Numbers.fixed((double) nanos / SECOND, 3) + "\u00a0s";
-        }
-        long seconds = (nanos + SECOND / 2) / SECOND;
-        return seconds / 60 + "\u00a0min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + "\u00a0s");
     }
 }

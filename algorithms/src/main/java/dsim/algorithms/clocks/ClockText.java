@@ -4,11 +4,14 @@ import dsim.document.Numbers;
 import java.time.Instant;
 import java.time.ZoneOffset;
 
-/** Writes times to the microsecond, however large they are. The lab's protocols send times with that resolution. */
+/** Writes times: for reports to the microsecond, which is the resolution of the lab's protocols, and shorter for the player. */
 final class ClockText {
     private static final int DATE_LENGTH = "2000-01-01 ".length();
 
     private static final int HALF_MICRO_NANOS = 500;
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1000 * MILLI;
+    private static final long MINUTE = 60 * SECOND;
 
     private ClockText() {}
 
@@ -26,5 +29,29 @@ final class ClockText {
 
     static String timeOfDay(Instant time) {
         return PythonTime.text(time.plusNanos(HALF_MICRO_NANOS), ZoneOffset.UTC).substring(DATE_LENGTH);
+    }
+
+    /** The time of day as a clock with four decimals shows it. */
+    static String shortTime(Instant time) {
+        String text = PythonTime.text(time, ZoneOffset.UTC).substring(DATE_LENGTH);
+        return (text + ".0000").substring(0, "00:00:00.0000".length()); // Python writes no decimals for a whole second
+    }
+
+    static String roundedWithSign(long nanos) {
+        return (nanos < 0 ? "−" : "+") + rounded(Math.abs(nanos));
+    }
+
+    static String rounded(long nanos) {
+        if (nanos < SECOND) {
+            return Numbers.fixed((double) nanos / MILLI, nanos < 10 * MILLI ? 2 : 1) + "\u00a0ms";
+        } else if (nanos < 2 * MINUTE) {
+            return Numbers.fixed((double) nanos / SECOND, 3) + "\u00a0s";
+        }
+        long seconds = (nanos + SECOND / 2) / SECOND;
+        return seconds / 60 + "\u00a0min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + "\u00a0s");
+    }
+
+    static String ahead(long nanos) {
+        return rounded(Math.abs(nanos)) + (nanos < 0 ? " behind" : " ahead");
     }
 }

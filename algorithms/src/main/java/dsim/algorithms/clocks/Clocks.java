@@ -81,6 +81,7 @@ public final class Clocks implements AlgorithmProvider {
                         Trait.INVARIANT)
                 .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration::ofCristian)
+                .appearances(CristianAppearances::new)
                 .live(
                         "cristian",
                         "Compares the clock of this machine with that of a time server",

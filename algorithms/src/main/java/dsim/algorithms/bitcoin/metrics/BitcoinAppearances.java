@@ -64,6 +64,9 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
             return ImmutableMap.of(
                     node,
                     tips.getOrDefault(node, Appearance.of(""))
+                            .caption(node.host() + " rejects block " + lastDigits(block.hash()) + " from "
+                                    + block.from().name() + ": "
+                                    + block.misbehavior().inWords())
                             .news(node.host() + " rejects a block: "
                                     + block.misbehavior().inWords()));
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
@@ -73,8 +76,11 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
     }
 
     static String lastDigits(Hash256 hash) {
-        String digits = hash.toString();
-        return "…" + digits.substring(digits.length() - SHOWN_DIGITS);
+        return lastDigits(hash.toString());
+    }
+
+    static String lastDigits(String digits) {
+        return "…" + digits.substring(Math.max(0, digits.length() - SHOWN_DIGITS));
     }
 
     private Appearance tip(Address node, int height, Hash256 hash) {
@@ -130,6 +136,7 @@ public final class BitcoinAppearances implements Function<TraceEvent, Map<Addres
                     .pointer(offer.peer())
                     .news(node + " submits " + (offer.isTampered() ? "a tampered" : "the original") + " block to "
                             + offer.peer().name() + (offer.isTampered() ? " (" + offer.offer() + ")" : ""));
+            sender = sender.caption(sender.news());
             own = Optional.of(offer.isTampered() ? sender.wrong("forger: has submitted a tampered block") : sender);
         }
         return own.map(appearance -> ImmutableMap.of(event.node(), appearance)).orElse(ImmutableMap.of());

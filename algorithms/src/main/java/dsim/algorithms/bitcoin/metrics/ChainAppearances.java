@@ -23,7 +23,9 @@ public final class ChainAppearances implements Function<TraceEvent, Map<Address,
     private static final Address BEFORE = Address.of("(before)", 0);
     private static final Address BLOCK = Address.of("(block)", 0);
     private static final Address AFTER = Address.of("(after)", 0);
+    private static final Address WORKING = Address.of("(working)", 0);
 
+    private final TamperingWorking working = new TamperingWorking();
     private Optional<Fetched> original = Optional.empty();
     private Address client = TraceEvent.noNode();
 
@@ -38,6 +40,11 @@ public final class ChainAppearances implements Function<TraceEvent, Map<Address,
                 && event.node().equals(client)
                 && event.subject() instanceof BitcoinMessage.BlockMessage sent) {
             changed.putAll(chain(original.orElseThrow(), sent.block()));
+            changed.put(
+                    WORKING,
+                    Appearance.of("")
+                            .stages(working.stages(
+                                    client.host(), original.orElseThrow().block(), sent.block())));
         }
         return changed;
     }

@@ -225,7 +225,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             hops.add(mark.group("the latest lookup")
                     .path(mark.path().subList(0, hop + 1))
                     .news("hop " + hop + " towards " + key + ": from " + name(route.get(hop - 1)) + " to " + name(asked)
-                            + " (" + asked + ")"));
+                            + " (" + asked + ")" + reasonForHop(route.get(hop - 1), asked, lookup)));
         }
         mark = mark.stages(hops);
         changed.put(
@@ -233,6 +233,13 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                 lookup.owner().isPresent()
                         ? mark.group("the latest lookup")
                         : mark.wrong("the latest lookup has failed"));
+    }
+
+    private String reasonForHop(Peer from, Peer to, LookedUp lookup) {
+        return Optional.ofNullable(members.get(from.id()))
+                .flatMap(member -> fingers.reasonForHop(member, to, lookup.id()))
+                .map(reason -> ", because " + reason)
+                .orElse(lookup.timeouts() > 0 ? ", the closest known member before the key that answers" : "");
     }
 
     private static Optional<Peer> successor(Linked member) {

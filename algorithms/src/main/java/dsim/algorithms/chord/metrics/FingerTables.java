@@ -12,11 +12,13 @@ import dsim.document.Hint;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -46,6 +48,33 @@ final class FingerTables implements TraceSink {
 
     Table of(Linked member) {
         return table(member, "Finger table of " + name(member.self()), "finger");
+    }
+
+    /**
+     * Says why a lookup goes on from a member to the next. It is empty if the member's table does not explain the hop: a closer finger may
+     * have been silent, or the table may have changed during the lookup.
+     */
+    Optional<String> reasonForHop(Linked member, Peer next, BigInteger key) {
+        IdSpace space = config.format().space();
+        List<Span> spans = spans(member).stream()
+                .filter(span -> !span.finger.equals(member.self()))
+                .toList();
+        if (!space.isBetween(next.id(), member.self().id(), key)
+                || spans.stream().anyMatch(span -> space.isBetween(span.finger.id(), next.id(), key))) {
+            return Optional.empty();
+        }
+        for (int i = 0; i < spans.size(); i++) {
+            Span span = spans.get(i);
+            if (span.finger.equals(next)) {
+                String beyond = i + 1 == spans.size()
+                        ? ""
+                        : "; finger " + (span.end + 1) + " is already at " + spans.get(i + 1).finger;
+                return Optional.of("finger " + span.end + " is the last finger before the key" + beyond);
+            }
+        }
+        return member.successors().contains(next)
+                ? Optional.of("this successor precedes the key more closely than any finger")
+                : Optional.empty();
     }
 
     /** The same table with one line less. If a screen is too short for it, the far fingers remain, which lookups use most. */

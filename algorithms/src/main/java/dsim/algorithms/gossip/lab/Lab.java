@@ -87,6 +87,7 @@ public final class Lab {
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .action("say", "makes a peer originate one more message", new Say(new Form(Dialect.HANDOUT, "")))
                 .with(GossipMetrics.ofNetworks(LabPeer.Config::detection))
+                .appearances(JoinAppearances::new)
                 .narrator(LabNarration.SENTENCES)
                 .live(
                         "gossip-peer",

@@ -111,6 +111,12 @@ public sealed interface LabMessage extends Bookkeeping {
      */
     record Gossip(Form form, String text, Address peer, int number) implements LabMessage, GossipCopy {
 
+        /** The text already contains the peer and the number. */
+        @Override
+        public List<String> bookkeepingFields() {
+            return List.of("form", "peer", "number");
+        }
+
         @Override
         public Object original() {
             return text;

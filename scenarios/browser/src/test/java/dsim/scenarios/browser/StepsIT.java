@@ -115,7 +115,7 @@ class StepsIT extends WithVisitor {
             gossip-lab                   | has joined; originates; duplicate; crashes; first reply; second reply; third reply; declares; removes
             chord-lab                    | joins; has fingers; moves from; hop 1; hop 2; owns
             torrent-server-against-peers | rarest first; chokes peer; optimistic unchoke; last peer; last client
-            cristian-lab                 | asks; reply; T + RTT/2; connecting; corrects; (T = 00:00:00.582256)
+            cristian-lab                 | asks; reply; fastest; T + RTT/2; remaining error; corrects
             bully-coordinator-collapses  | crashes; ELECTION; OK; p9 times out; p9 is the new coordinator
             bully-leader-crash           | crashes; ELECTION; OK; p6 times out; p6 is the new coordinator
             """)
@@ -131,18 +131,21 @@ class StepsIT extends WithVisitor {
         }
     }
 
-    /** Two devices make eight attempts of three steps each, and then correct their clocks. */
+    /** Two devices make eight attempts of three steps each, and then explain and make their corrections in four steps. */
     @Test
     void everyStepStaysReachable() throws IOException, InterruptedException {
         visitor.open("run cristian-lab");
         visitor.press("e");
 
-        for (int step = 0; step < 2 * (8 * 3 + 1); step++) {
+        int messages = 0;
+        for (int step = 0; step < 2 * (8 * 3 + 4); step++) {
             visitor.press(Keys.RIGHT);
-            assertEquals(step + ",1", visitor.read("[drawn().step, drawn().messages.length]"));
+            assertEquals(step, visitor.number("drawn().step"));
+            messages += (int) visitor.number("drawn().messages.length");
         }
+        assertEquals(2 * 8 * 3, messages);
         visitor.find(".controls [type=checkbox]").click();
-        visitor.press(Keys.LEFT.toString().repeat(29));
+        visitor.press(Keys.LEFT.toString().repeat(12));
         assertEquals(0, visitor.number("drawn().step"));
     }
 
@@ -176,12 +179,14 @@ class StepsIT extends WithVisitor {
         String linksAndMessages =
                 "[drawn().links.filter(([node]) => node === 'peer1').length, drawn().messages.length]";
         visitor.open("run gossip-lab");
+        visitor.press("e");
 
         for (String seed : List.of("seed3", "seed2")) {
             stepUntil("drawn().caption === 'peer1 registers with " + seed + "'");
             assertEquals(
                     "peer1->" + seed + " Register#1", visitor.read("drawn().messages.find(each => each.box).identity"));
         }
+        visitor.press("e");
         stepUntil("drawn().caption.includes('third reply')");
         assertEquals("9,0", visitor.read(linksAndMessages));
         visitor.press(Keys.RIGHT);

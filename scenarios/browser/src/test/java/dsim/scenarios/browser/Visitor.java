@@ -104,9 +104,13 @@ final class Visitor implements AutoCloseable {
     }
 
     void resize(int width) {
+        resize(width, 900);
+    }
+
+    void resize(int width, int height) {
         browser.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** Applies the styles of a medium, such as {@code print}. */
