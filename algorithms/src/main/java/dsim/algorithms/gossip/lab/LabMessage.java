@@ -9,9 +9,11 @@ import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.Liveness;
 import dsim.trace.Bookkeeping;
+import dsim.trace.Captioned;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Messages of the assignment, independent of their texts. {@code peer} is the peer that a message is about, {@code sender} the one
@@ -89,7 +91,16 @@ public sealed interface LabMessage extends Bookkeeping {
      *
      * @param hasDegrees whether the text contains degrees
      */
-    record PeerList(Form form, ImmutableList<PeerEntry> peers, boolean hasDegrees) implements LabMessage {}
+    record PeerList(Form form, ImmutableList<PeerEntry> peers, boolean hasDegrees) implements LabMessage, Captioned {
+
+        /** Names only the peers, because the dialect decides whether their degrees are sent. */
+        @Override
+        public String caption() {
+            return peers.stream()
+                    .map(peer -> peer.address().name())
+                    .collect(Collectors.joining(", ", "PeerList[peers=[", "]]"));
+        }
+    }
 
     /** A seed informs its peers of a new one. */
     record NewPeer(Form form, Address peer, Address sender) implements LabMessage {}
