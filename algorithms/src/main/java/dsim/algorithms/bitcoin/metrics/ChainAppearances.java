@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Shows the clients, and the first fetched block between its neighbours, with the link that each tampered version breaks. */
+/** Shows the clients, and the block of the first client between its neighbours, with the link that each tampered version breaks. */
 public final class ChainAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final Address BEFORE = Address.of("(before)", 0);
@@ -32,7 +32,8 @@ public final class ChainAppearances implements Function<TraceEvent, Map<Address,
     @Override
     public Map<Address, Appearance> apply(TraceEvent event) {
         Map<Address, Appearance> changed = new LinkedHashMap<>(BitcoinAppearances.ofClient(event));
-        if (event.subject() instanceof Fetched fetched && original.isEmpty()) {
+        if (event.subject() instanceof Fetched fetched
+                && (original.isEmpty() || event.node().equals(client))) {
             original = Optional.of(fetched);
             client = event.node();
             changed.putAll(chain(fetched, fetched.block()));
