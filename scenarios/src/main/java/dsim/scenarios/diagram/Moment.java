@@ -7,6 +7,7 @@ import com.google.common.collect.MultimapBuilder;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.codec.Schema;
+import dsim.network.DropReason;
 import dsim.random.Mix;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventText;
@@ -63,6 +64,9 @@ public final class Moment implements TraceSink {
     /** A live run does not see every loss, so its messages count as under way only if they arrive later. */
     private final List<Message> arrivingLater = new ArrayList<>();
 
+    /** The id of the latest arrival. One write can arrive as several messages with the same id. */
+    private long lastArrival;
+
     /** Creates the state after all events up to and including an instant. */
     public Moment(Scenario scenario, boolean isLive, long nanos) {
         this.isLive = isLive;
@@ -113,9 +117,15 @@ public final class Moment implements TraceSink {
             }
             case DELIVER -> {
                 node.lastReceived = new Message(event.timeNanos(), event.peer(), event.node(), event.subject());
-                end(event);
+                arrive(event);
             }
-            case DROP -> end(event);
+            case DROP -> {
+                if (event.reason().equals(DropReason.MALFORMED.toString())) {
+                    arrive(event);
+                } else {
+                    end(event);
+                }
+            }
             case OBSERVATION ->
                 node.lastReport =
                         EventText.isOfProgram(event.subject()) ? event.subject().toString() : "";
@@ -125,16 +135,39 @@ public final class Moment implements TraceSink {
 
     /** No id travels through real sockets, and a caller has a port of its own, so a live run goes by the receiver and the content. */
     private long key(TraceEvent event) {
-        Address receiver = event.kind() == TraceEvent.Kind.DELIVER ? event.node() : event.peer();
-        return isLive ? Mix.step(receiver.key(), Schema.fingerprintOf(event.subject())) : event.message();
+
+        return isLive ? Mix.step(receiver(event).key(), Schema.fingerprintOf(event.subject())) : event.message();
+    }
+
+    /** If only the end of a stream completes a message, the arrival has another id. It then ends the oldest message between the two nodes. */
+    private void arrive(TraceEvent event) {
+        if (end(event).isEmpty() && !isLive && event.message() != lastArrival) {
+            waiting.entries().stream()
+                    .filter(each -> each.getValue().from().host().equals(sender(event))
+                            && each.getValue()
+                                    .to()
+                                    .host()
+                                    .equals(receiver(event).host()))
+                    .findFirst()
+                    .ifPresent(oldest -> waiting.remove(oldest.getKey(), oldest.getValue()));
+        }
+        lastArrival = event.message();
+    }
+
+    private static String sender(TraceEvent event) {
+        return (event.kind() == TraceEvent.Kind.DELIVER ? event.peer() : event.node()).host();
+    }
+
+    private static Address receiver(TraceEvent event) {
+        return event.kind() == TraceEvent.Kind.DELIVER ? event.node() : event.peer();
     }
 
     /** Removes the copy that arrives or is dropped. Among equal messages, it prefers the copy of the known sender. */
     private Optional<Message> end(TraceEvent event) {
-        Address sender = event.kind() == TraceEvent.Kind.DELIVER ? event.peer() : event.node();
+
         List<Message> copies = waiting.get(key(event));
-        int own = Iterables.indexOf(copies, copy -> copy.from().host().equals(sender.host()));
-        boolean isUnknown = own < 0 && (copies.isEmpty() || nodes.containsKey(sender.host()));
+        int own = Iterables.indexOf(copies, copy -> copy.from().host().equals(sender(event)));
+        boolean isUnknown = own < 0 && (copies.isEmpty() || nodes.containsKey(sender(event)));
         return isUnknown ? Optional.empty() : Optional.of(copies.remove(Math.max(0, own)));
     }
 

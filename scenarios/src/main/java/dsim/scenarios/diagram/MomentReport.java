@@ -52,6 +52,7 @@ public final class MomentReport {
     private final List<Node> nodes;
     private final List<Message> messages;
     private final boolean showsTables;
+    private final String underWay;
     private final ListMultimap<String, String> roles = ArrayListMultimap.create();
 
     /**
@@ -70,6 +71,8 @@ public final class MomentReport {
                 .filter(message -> isShown.test(message.from().host())
                         || isShown.test(message.to().host()))
                 .toList();
+        this.underWay = "under way"
+                + (selected.isEmpty() ? "" : " from or to " + (nodes.size() == 1 ? nodes.get(0).name : "these nodes"));
         this.showsTables = nodes.size() <= (selected.isEmpty() ? 1 : GROUP_MAX);
         RoleChange.spans(result.roles()).stream()
                 .filter(role -> role.fromNanos() <= moment.nanos && moment.nanos < role.toNanos())
@@ -125,7 +128,7 @@ public final class MomentReport {
         return joined(
                 status(node),
                 look.label(),
-                look.group(),
+                look.label().contains(look.group()) ? "" : look.group(),
                 look.label().contains(target(node)) ? "" : "points to " + target(node),
                 node.lastReport.isEmpty() ? "" : "last report: " + Ascii.truncate(node.lastReport, REPORT_MAX, "…"));
     }
@@ -146,12 +149,14 @@ public final class MomentReport {
         int others = members.size();
         for (Map.Entry<String, List<Node>> state : Iterables.limit(states, LINES_MAX)) {
             List<String> names = Lists.transform(state.getValue(), node -> node.name);
+            String example = description(state.getValue().get(0));
             lines.add(new Facts.Fact(
                     "",
                     names.size() > NAMES_MAX
                             ? Numbers.grouped(names.size()) + " of " + group
                             : String.join(", ", names),
-                    state.getKey()));
+                    state.getKey()
+                            + (example.equals(state.getKey()) ? "" : " (" + names.get(0) + ": " + example + ")")));
             others -= names.size();
         }
         if (others > 0) {
@@ -201,12 +206,13 @@ public final class MomentReport {
 
     private String traffic() {
         if (messages.isEmpty()) {
-            return "No message is under way.";
+            return "No message is " + underWay + ".";
         }
         Set<Multiset.Entry<String>> types = Multisets.copyHighestCountFirst(
                         ImmutableMultiset.copyOf(Lists.transform(messages, MomentReport::type)))
                 .entrySet();
-        return Numbers.counted(messages.size(), "message") + (messages.size() == 1 ? " is" : " are") + " under way: "
+        return Numbers.counted(messages.size(), "message") + (messages.size() == 1 ? " is" : " are") + " " + underWay
+                + ": "
                 + types.stream()
                         .limit(LINES_MAX)
                         .map(type -> Numbers.grouped(type.getCount()) + " " + type.getElement())

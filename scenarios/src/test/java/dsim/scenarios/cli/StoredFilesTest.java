@@ -231,9 +231,16 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST + "/three", SECOND + "/three", "now"})
-    void areNotTakenForScenarios(String record) {
-        shell.run("run", record + "/run.json").assertSays(ExitCode.USAGE, "the record of a run, not a scenario");
+    @ValueSource(strings = {SECOND + "/three", FOURTH + "/three", TWELFTH + "/gossip-lab", "now"})
+    void areTakenAsScenarios(String record) {
+        shell.run("run", record + "/run.json").assertSays(ExitCode.OK, "the same events as the saved run");
+        shell.run("replay", record, "--until", "10ms").assertSays(ExitCode.OK, "identical up to here");
+    }
+
+    @Test
+    void thatThisBuildDoesNotRepeatShowNoStateAndWarnOfTheComparison() {
+        shell.run("replay", FIRST + "/three", "--until", "10ms").assertSays(ExitCode.DIVERGED);
+        shell.run("run", FIRST + "/three", "--latency", "7ms").assertSays(ExitCode.OK, "Even without a change");
     }
 
     @Test

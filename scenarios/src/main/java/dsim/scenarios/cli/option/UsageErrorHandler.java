@@ -71,7 +71,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 command,
                 unknownOptions(unknown, ImmutableSet.copyOf(Iterables.concat(options(command), parameters))),
                 suggester
-                        .filter(any -> unknown.stream().allMatch(option -> option.startsWith("--")))
+                        .filter(any -> unknown.stream().allMatch(option -> option.matches("--.+")))
                         .flatMap(each -> mended(each, command.getCommandSpec(), unknown)));
     }
 

@@ -37,7 +37,8 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
             if (metric != null
                     && a.values().containsKey(key)
                     && b.values().containsKey(key)
-                    && (a.number(key).isPresent() || b.number(key).isPresent())) {
+                    && (metric.samples() > 0 && metric.value().isPresent()
+                            || !a.number(key).equals(b.number(key)))) {
                 pairs.add(new Pair(
                         name, metric.unit().symbol(), number(a.number(key), metric), number(b.number(key), metric)));
             }

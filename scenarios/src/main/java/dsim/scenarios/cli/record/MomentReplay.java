@@ -86,7 +86,7 @@ public final class MomentReplay {
             }
             TraceSink[] all = sinks.toArray(TraceSink[]::new);
             RunResult result =
-                    files.hasPage() ? ScenarioRun.of(run.scenario(), all) : ScenarioRun.evaluate(run.scenario(), all);
+                    files.hasPage() ? ScenarioRun.of(run.scenario(), all) : ScenarioRun.judge(run.scenario(), all);
             boolean isIdentical =
                     files.hasPage() ? result.digest().equals(run.record().digest()) : prefix.isIdentical();
             String sentence = "The replay is identical up to here: " + Numbers.grouped(prefix.events()) + " of "
