@@ -184,10 +184,12 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
     /** Requests links until enough are found or no candidates are left. */
     private void connect() {
         int missing = Math.min(Math.max(0, wanted - neighbours.size()), known.size());
-        if (missing == 0) {
+        int[] chosen =
+                missing == 0 ? new int[0] : config.attachment().choose(known, missing, context.random("attachment"));
+        if (chosen.length == 0) {
             onConnected();
         } else {
-            links.request(known.take(config.attachment().choose(known, missing, context.random("attachment"))));
+            links.request(known.take(chosen));
         }
     }
 
