@@ -1,6 +1,7 @@
 package dsim.algorithms.clocks;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
@@ -74,15 +75,16 @@ final class CristianAppearances implements Function<TraceEvent, Map<Address, App
         }
         Appearance now = changed.getOrDefault(node, clocks.lookOf(node));
         if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof CristianMessage.TimeRequest) {
-            return Map.of(node, now.step(node.host() + " asks " + event.peer().host() + " for the time"));
+            return ImmutableMap.of(
+                    node, now.step(node.host() + " asks " + event.peer().host() + " for the time"));
         } else if (event.kind() == TraceEvent.Kind.DELIVER
                 && event.subject() instanceof CristianMessage.TimeReply reply) {
-            return Map.of(
+            return ImmutableMap.of(
                     node, now.step(node.host() + " receives the reply T = " + ClockText.shortTime(reply.clock())));
         } else if (event.subject() instanceof Estimated estimate) {
-            return Map.of(node, onEstimate(event, estimate, now));
+            return ImmutableMap.of(node, onEstimate(event, estimate, now));
         } else if (event.subject() instanceof Corrected corrected) {
-            return Map.of(node, onCorrection(node, corrected, now));
+            return ImmutableMap.of(node, onCorrection(node, corrected, now));
         } else if (event.subject() instanceof NoEstimate || event.kind() == TraceEvent.Kind.CRASH) {
             exchanges.remove(node);
         }

@@ -1,5 +1,6 @@
 package dsim.algorithms.gossip.lab;
 
+import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
@@ -47,7 +48,7 @@ final class JoinAppearances implements Function<TraceEvent, Map<Address, Appeara
             if (joinsToSkip-- <= 0 && join.hasChosen()) {
                 candidates.clear();
                 Appearance peer = Objects.requireNonNull(changed.get(event.node()));
-                return Map.of(event.node(), peer.stages(join.stages(peer)));
+                return ImmutableMap.of(event.node(), peer.stages(join.stages(peer)));
             }
         }
         return changed;
