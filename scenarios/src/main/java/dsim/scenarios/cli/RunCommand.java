@@ -156,7 +156,11 @@ final class RunCommand implements Callable<Integer> {
         Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);
-        RecordPlace place = RecordPlace.of(new RequestedRun(console, source, nameOrFile, overrides), out, plan);
+        RecordPlace place = RecordPlace.of(
+                new RequestedRun(
+                        console, source, nameOrFile, overrides, changed.get().isLengthened()),
+                out,
+                plan);
         files.check(console, live.program(console, reading, changes()));
         Optional<EventFile> events = log == LogFormat.JSON ? place.newEvents() : Optional.empty();
         try (Interruption interruption = new Interruption(console)) {

@@ -123,6 +123,11 @@ public record Origin(
         return new Build("0.5.0", "").isLaterThan(build);
     }
 
+    /** Whether the file is of a release that lengthened a run only if an added fault began after its end. */
+    public boolean predatesLengthenedRuns() {
+        return new Build("0.12.0", "").isLaterThan(build);
+    }
+
     /** Whether the file is of a release in which live runs ignored the offsets of a scenario's clocks. */
     public boolean predatesLiveOffsets() {
         return revisions.getOrDefault("dsim", 0) <= WITHOUT_LIVE_OFFSETS;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,6 +64,23 @@ class RecordsAfterUpgradeTest {
         } else {
             assertEquals(ExitCode.FAILED, said.exitCode(), said.out());
         }
+    }
+
+    /** The record ends 2 s after the crash. The same command now runs for longer. */
+    @Test
+    void aCommandWithACrashRecognizesItsShorterRecord() throws IOException, BrokenRecordException {
+        StoredRecord stored = copy(Path.of("0.11.0/short-options/late-crash"));
+        Shell shell = Shell.in(directory);
+
+        shell.run("replay", "saved").assertSays(ExitCode.OK, "identical");
+        shell.run("run", "gcd-birthday-election", "--crash", "student5@28s", "--out", "saved")
+                .assertSays(ExitCode.DIVERGED, "corrected since", "stop.done-between");
+
+        assertEquals(
+                ExitCode.USAGE,
+                shell.run("run", "gcd-birthday-election", "--crash", "student4@28s", "--out", "saved")
+                        .exitCode());
+        assertEquals(stored.text(), Files.readString(directory.resolve("saved/run.json")));
     }
 
     private static void assertSucceedsOrNamesACorrection(Shell.Said said, StoredRecord stored) {

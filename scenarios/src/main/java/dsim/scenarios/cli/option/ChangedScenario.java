@@ -152,6 +152,11 @@ public final class ChangedScenario {
                 .findFirst();
     }
 
+    /** Whether the run ends later because of the added faults. */
+    public boolean isLengthened() {
+        return expanded.isLengthened();
+    }
+
     public boolean addsFaults() {
         return !faults.isEmpty();
     }

@@ -266,6 +266,10 @@ final class ExpandedOptions {
         return expansions;
     }
 
+    boolean isLengthened() {
+        return laterStop.isPresent();
+    }
+
     List<ShortFault> faults() {
         return faults;
     }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -37,8 +38,11 @@ import java.util.stream.Stream;
  *
  * <p>A record matches if the same request would have produced it with the record's release. So a difference does not count if dsim has
  * caused it, by a migration or by changing a shipped scenario.
+ *
+ * @param isLengthened whether dsim has chosen the end of the run, because short options add faults
  */
-public record RequestedRun(Console console, ScenarioSource source, String nameOrFile, Overrides overrides) {
+public record RequestedRun(
+        Console console, ScenarioSource source, String nameOrFile, Overrides overrides, boolean isLengthened) {
 
     /** How the scenario of a record relates to the requested scenario. */
     sealed interface Match {
@@ -46,12 +50,11 @@ public record RequestedRun(Console console, ScenarioSource source, String nameOr
         /** The scenarios are the same. */
         record Same() implements Match {}
 
-        /** The record has the requested scenario as its release shipped it. */
-        record Former(TreeDifference change) implements Match {
+        /** The record has the requested scenario as it was before dsim corrected a part of it. */
+        record Former(String part, TreeDifference change) implements Match {
 
             String explanation(Origin recorded) {
-                return "the shipped scenario was corrected since dsim "
-                        + recorded.build().release() + ", in which " + change;
+                return part + " was corrected since dsim " + recorded.build().release() + ", in which " + change;
             }
         }
 
@@ -88,29 +91,40 @@ public record RequestedRun(Console console, ScenarioSource source, String nameOr
         if (readings.isEmpty()) {
             throw new BrokenRecordException("its definition is invalid");
         }
-        Optional<TreeDifference> fromToday =
-                difference(readings, compared.apply(read()).orElseThrow());
+        Tree.Mapping today = compared.apply(read()).orElseThrow();
+        Predicate<TreeDifference> counts = difference -> !isCorrectedEnd(difference, stored);
+        Optional<TreeDifference> fromToday = difference(readings, today, counts);
+        Optional<Match> shorter = difference(readings, today, counts.negate())
+                .map(end -> new Match.Former("the length of a run with --crash or --partition", end));
         if (fromToday.isEmpty()) {
-            return new Match.Same();
+            return shorter.orElseGet(Match.Same::new);
         } else if (!isShippedByAnotherRelease(stored)) {
             return new Match.Other(fromToday.get());
         }
         ScenarioSource former = source.asOf(stored.origin().build());
         Optional<TreeDifference> fromFormer = compared.apply(former.read(nameOrFile, overrides))
-                .map(wanted -> difference(readings, wanted))
+                .map(wanted -> difference(readings, wanted, counts))
                 .orElse(fromToday);
         return fromFormer.isEmpty() || !FormerScenarios.areKept(stored.origin().build()) && givesSameRun(former, stored)
-                ? new Match.Former(fromToday.get())
+                ? shorter.orElseGet(() -> new Match.Former("the shipped scenario", fromToday.get()))
                 : new Match.Other(fromFormer.get());
     }
 
+    private boolean isCorrectedEnd(TreeDifference difference, StoredRecord stored) {
+        return isLengthened
+                && stored.origin().predatesLengthenedRuns()
+                && difference.path().matches("stop\\.(at|at-least|done-between)");
+    }
+
     /** The first value that is wrong in every reading of a record: both after its migration, and with today's defaults instead. */
-    private static Optional<TreeDifference> difference(List<Tree.Mapping> readings, Tree.Mapping wanted) {
+    private static Optional<TreeDifference> difference(
+            List<Tree.Mapping> readings, Tree.Mapping wanted, Predicate<TreeDifference> counts) {
         Set<String> withDefaults = TreeDifference.between(readings.get(readings.size() - 1), wanted).stream()
                 .map(TreeDifference::path)
                 .collect(ImmutableSet.toImmutableSet());
         return TreeDifference.between(readings.get(0), wanted).stream()
                 .filter(difference -> withDefaults.contains(difference.path()))
+                .filter(counts)
                 .min(SYSTEM_FIRST);
     }
 

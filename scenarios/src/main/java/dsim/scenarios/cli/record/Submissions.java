@@ -157,7 +157,11 @@ public final class Submissions {
 
     private RequestedRun assigned(Optional<String> seed) {
         return new RequestedRun(
-                console, source, expected, new Overrides(ImmutableList.of(), seed, console.environment()));
+                console,
+                source,
+                expected,
+                new Overrides(ImmutableList.of(), seed, console.environment()),
+                /* isLengthened= */ false);
     }
 
     private Row row(Path record, String name) throws IOException {
