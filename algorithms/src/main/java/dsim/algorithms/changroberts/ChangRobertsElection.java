@@ -63,7 +63,6 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
 
     @Override
     public void onStart() {
-
         context.emit(new Joined(self, electorate.order()));
         if (config.initialLeader() == InitialLeader.HIGHEST) {
             Optional<ProcessId> assumed = electorate.initialLeaderOf(self);

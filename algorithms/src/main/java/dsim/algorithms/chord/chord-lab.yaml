@@ -5,7 +5,7 @@ expected: >
   Yes. A newcomer takes over the keys before it, and the fingers that start there now point at the newcomer. Each hop of a lookup follows
   the finger that comes closest to the key.
 
-stop: {done-between: 2min..20min, starts-by: 45s}   # with more nodes, the end and the later requests wait for the joins
+stop: {done-between: 2min..20min, starts-by: 45s, round-trips: 50}   # the end and the later requests wait for the joins
 network: {latency: 5ms..20ms}
 
 nodes:
@@ -18,9 +18,9 @@ nodes:
 
 workload:
   - {at: 12s, do: put, node: n1, else: {running: n}, key: apple, value: red}
-  - {at: 90s, starts-by: 45s, do: put, node: n2, else: {running: n}, key: lime, value: green}
-  - {at: 100s, starts-by: 45s, do: get, node: n9, else: {running: n}, key: apple}
-  - {at: 101s, starts-by: 45s, do: get, node: n6, else: {running: n}, key: lime}
+  - {at: 90s, starts-by: 45s, round-trips: 50, do: put, node: n2, else: {running: n}, key: lime, value: green}
+  - {at: 100s, starts-by: 45s, round-trips: 50, do: get, node: n9, else: {running: n}, key: apple}
+  - {at: 101s, starts-by: 45s, round-trips: 50, do: get, node: n6, else: {running: n}, key: lime}
 
 expect:
   - {finally: ordered-ring}

@@ -6,7 +6,7 @@ expected: >
   neighbours of the crashed peer miss three replies, and report it to their seeds.
 
 seed: 7
-stop: {done-between: 150s..30min, starts-by: 28s}   # with more peers, the end waits for their messages
+stop: {done-between: 150s..30min, starts-by: 28s, round-trips: 10}   # the end waits for the messages of all peers
 network: {latency: 5ms..50ms}
 
 nodes:
@@ -19,7 +19,7 @@ nodes:
     params: {dialect: degrees, answer-within: 10s, gossip-after: 15s}
 
 faults:
-  - {at: 85s, crash: peer3, else: peer1, may-be-idle: true}   # well after its last message, which could otherwise be lost with it
+  - {at: 85s, round-trips: 10, crash: peer3, else: peer1, may-be-idle: true}   # well after its last message, which could otherwise be lost with it
 
 expect:
   - {always: no-duplicate-delivery}

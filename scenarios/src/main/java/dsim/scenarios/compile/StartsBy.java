@@ -17,7 +17,7 @@ final class StartsBy {
     static final Parameter<Optional<Duration>> KEY = Parameter.of(
             "starts-by",
             ValueTypes.maybe(ValueTypes.DURATION),
-            "the time by which all groups should have started; if they need longer, a request or 'done-between' waits that much longer");
+            "the time by which all groups should have started; if they need longer, a request, 'done-between' or 'at-least' waits that much longer");
 
     private StartsBy() {}
 

@@ -5,9 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Range;
 import dsim.algorithm.advice.Scripted;
-import dsim.network.Link;
 import dsim.scenarios.model.Group;
-import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.Stop;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
@@ -17,16 +15,12 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** The section {@code stop} of a scenario. */
 final class StopFormat {
-
-    /** Even on a fast network, this time is allowed for a round trip, because real sockets need some time too. */
-    private static final Duration ROUND_TRIP_MIN = Duration.ofMillis(100);
 
     private static final Parameter<Optional<Duration>> AT = Parameter.of(
             "at",
@@ -53,7 +47,7 @@ final class StopFormat {
             "stop",
             RecordType.checked(
                     "a mapping such as {at: 30s}",
-                    Parameters.of(AT, WHEN, DONE_BETWEEN, AT_LEAST, StartsBy.KEY, MAX_EVENTS),
+                    Parameters.of(AT, WHEN, DONE_BETWEEN, AT_LEAST, StartsBy.KEY, RoundTrips.KEY, MAX_EVENTS),
                     StopFormat::read),
             "when a run ends, such as {at: 30s} or {when: quiescent}");
 
@@ -62,71 +56,62 @@ final class StopFormat {
             ImmutableList.of(AT.name(), WHEN.name(), DONE_BETWEEN.name(), AT_LEAST.name());
 
     /** The section as it is written. Its end may still depend on the nodes. */
-    record Written(Stop stop, boolean awaitsScripts, Optional<Duration> startsBy) {
+    record Written(Stop stop, boolean awaitsScripts, Optional<Duration> startsBy, Optional<Integer> roundTrips) {
 
-        Written(Stop stop, boolean awaitsScripts) {
-            this(stop, awaitsScripts, Optional.empty());
+        /** An end that waits for nothing. */
+        Written(Stop stop) {
+            this(stop, false, Optional.empty(), Optional.empty());
+        }
+
+        Written(Stop stop, boolean awaitsScripts, Values values) {
+            this(stop, awaitsScripts, values.get(StartsBy.KEY), values.get(RoundTrips.KEY));
         }
 
         /** The end of a run with these nodes. A script that would be cut off lengthens the run by its own length. */
-        Stop with(List<Group> groups, Optional<NetworkPlan> network) {
+        Stop with(List<Group> groups, Duration roundTrip) {
+            Duration delay = StartsBy.delayOfEnd(startsBy, groups).plus(RoundTrips.delay(roundTrips, roundTrip));
+            Optional<Duration> earliest = stop.at().map(delay::plus);
             if (stop.latest().isPresent()) {
-                Duration earliest = stop.at().orElseThrow().plus(StartsBy.delayOfEnd(startsBy, groups));
                 return new Stop(
-                        Optional.of(Comparators.min(earliest, stop.latest().get())), stop.maxEvents(), stop.latest());
+                        Optional.of(Comparators.min(
+                                earliest.orElseThrow(), stop.latest().get())),
+                        stop.maxEvents(),
+                        stop.latest());
             }
             Duration script = groups.stream()
                     .map(group ->
                             group.program().config() instanceof Scripted config ? config.scriptLength() : Duration.ZERO)
                     .reduce(Duration.ZERO, Comparators::max);
             if (!awaitsScripts || script.isZero()) {
-                return stop;
+                return new Stop(earliest, stop.maxEvents());
             }
             Duration played = groups.stream()
                     .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
                     .reduce(Duration.ZERO, Comparators::max)
                     .plus(script)
-                    .plus(network.map(StopFormat::roundTrip).orElse(ROUND_TRIP_MIN));
+                    .plus(roundTrip);
             return new Stop(
-                    stop.at().map(at -> played.compareTo(at) <= 0 ? at : Comparators.max(played, at.plus(script))),
+                    earliest.map(at -> played.compareTo(at) <= 0 ? at : Comparators.max(played, at.plus(script))),
                     stop.maxEvents());
         }
     }
 
     private StopFormat() {}
 
-    /**
-     * The time that the request for a script and the script's last message may take together. Most latencies have no upper bound, so
-     * this method takes the longest of 255 evenly spaced draws.
-     */
-    private static Duration roundTrip(NetworkPlan network) {
-        List<Link> links = new ArrayList<>(List.of(network.base()));
-        network.rules().forEach(rule -> links.add(rule.change().of(network.base())));
-        long nanos = 0;
-        for (Link link : links) {
-            for (long draw = 1; draw < 256; draw++) {
-                nanos = Math.max(nanos, link.latency().nanos(draw << 56));
-            }
-        }
-        return Comparators.max(ROUND_TRIP_MIN, Duration.ofNanos(2 * nanos));
-    }
-
     private static Optional<Written> read(Values values, Tree.Mapping mapping, Scope scope) {
         Optional<Duration> at = values.get(AT);
         long maxEvents = values.get(MAX_EVENTS);
         // 'at' and 'when' take precedence, so that a file can give its own end to a scenario that it uses.
         if (at.isPresent() != values.get(WHEN).isPresent()) {
-            return Optional.of(new Written(new Stop(at, maxEvents), false));
+            return Optional.of(new Written(new Stop(at, maxEvents)));
         }
         Optional<Range<Duration>> between = values.get(DONE_BETWEEN);
         if (at.isEmpty() && between.isPresent()) {
-            return Optional.of(new Written(
-                    new Stop(between.map(Range::low), maxEvents, between.map(Range::high)),
-                    false,
-                    values.get(StartsBy.KEY)));
+            return Optional.of(
+                    new Written(new Stop(between.map(Range::low), maxEvents, between.map(Range::high)), false, values));
         }
         return at.isEmpty() && values.get(AT_LEAST).isPresent()
-                ? Optional.of(new Written(new Stop(values.get(AT_LEAST), maxEvents), true))
+                ? Optional.of(new Written(new Stop(values.get(AT_LEAST), maxEvents), true, values))
                 : scope.refuse(mapping.place(), "'stop' needs either 'at' or 'when', such as 'at: 30s'");
     }
 }

@@ -46,6 +46,7 @@ public final class Scope {
     private Optional<ImmutableList<Address>> all = Optional.empty();
     private Optional<Duration> end = Optional.empty();
     private boolean mayGoOn;
+    private Duration roundTrip = Duration.ZERO;
 
     /**
      * A group, which may be partly invalid.
@@ -155,6 +156,25 @@ public final class Scope {
 
     public void setMayGoOn() {
         mayGoOn = true;
+    }
+
+    /** The longest round trip that the scenario's network needs. */
+    public Duration roundTrip() {
+        return roundTrip;
+    }
+
+    public void setRoundTrip(Duration longest) {
+        roundTrip = longest;
+    }
+
+    /** The delay of a planned time. If the run would end during the delay, this method warns and returns zero. */
+    public Duration delayWithinRun(Duration planned, Duration delay, SourceRange place) {
+        if (delay.isZero() || !isAfterEnd(planned.plus(delay))) {
+            return delay;
+        }
+        diagnostics.warning(
+                place, "the run is too short to postpone this until the nodes are ready: choose a later stop");
+        return Duration.ZERO;
     }
 
     /** Whether the run stops before a time. */

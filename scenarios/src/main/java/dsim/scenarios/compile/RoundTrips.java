@@ -1,0 +1,46 @@
+package dsim.scenarios.compile;
+
+import com.google.common.collect.Comparators;
+import dsim.network.Link;
+import dsim.scenarios.model.NetworkPlan;
+import dsim.scenarios.schema.Parameter;
+import dsim.scenarios.schema.ValueTypes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The key {@code round-trips}, which lets a time in a scenario wait for a slow network. */
+final class RoundTrips {
+
+    /** The round trip that the times in a scenario already allow for. */
+    static final Duration USUAL = Duration.ofMillis(100);
+
+    static final Parameter<Optional<Integer>> KEY = Parameter.of(
+            "round-trips",
+            ValueTypes.maybe(ValueTypes.count(0, 10_000)),
+            "how many round trips of 100ms this time allows for; on a slower network, it is postponed by the difference");
+
+    private RoundTrips() {}
+
+    /** How much longer than usual a number of round trips take. */
+    static Duration delay(Optional<Integer> count, Duration roundTrip) {
+        return Duration.ofNanos(count.orElse(0) * roundTrip.minus(USUAL).toNanos());
+    }
+
+    /**
+     * The longest round trip of a network, but at least {@link #USUAL}. Most latencies have no upper bound, so this method takes the
+     * longest of 255 evenly spaced draws.
+     */
+    static Duration longest(NetworkPlan network) {
+        List<Link> links = new ArrayList<>(List.of(network.base()));
+        network.rules().forEach(rule -> links.add(rule.change().of(network.base())));
+        long nanos = 0;
+        for (Link link : links) {
+            for (long draw = 1; draw < 256; draw++) {
+                nanos = Math.max(nanos, link.latency().nanos(draw << 56));
+            }
+        }
+        return Comparators.max(USUAL, Duration.ofNanos(2 * nanos));
+    }
+}
