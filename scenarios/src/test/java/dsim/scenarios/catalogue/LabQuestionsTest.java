@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Sets;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,14 +31,43 @@ class LabQuestionsTest {
 
     private static final int QUESTIONS = Integer.getInteger("questions", 2);
 
+    /** The checks whose verdict an early restart rightly changes, by lab and node. For all other checks, the restart must be harmless. */
+    private static final Map<String, List<String>> CHANGED_BY_RESTART = Map.of(
+            // The restarted client has forgotten the request that was lost.
+            "uppercase-datagram-lost unlucky", List.of("finally answered"),
+            // The client asks only once, and its request meets the crash.
+            "gcd-greetings g", List.of("finally members-greeted"),
+            // This check only says whether an election was restarted, which the member's return causes.
+            "gcd-birthday-election student2", List.of("finally election-restarted"),
+            // Slaves and the server's clients connect only once.
+            "berkeley-lab master", List.of("finally clocks-agree"),
+            "torrent-server-against-peers server",
+                    List.of("finally clients-complete", "finally running-clients-complete"),
+            // The feed sends its table once to each address, so the restarted detector gets no prices.
+            "arbitrage-bellman-ford detector", List.of("finally feed-heard"),
+            // The proof of Chord assumes that the first r + 1 members never fail, and this check tests that assumption.
+            "chord-lab n1", List.of("finally stable-base"),
+            "chord-lab n3", List.of("finally stable-base"));
+
+    /** The checks for which an early restart changes what a later fault really does, by lab and node. */
+    private static final Map<String, List<String>> CHANGED_LATER = Map.of(
+            // The lab sends no request to a node that has restarted, so the later fault holds none up.
+            "chord-lab n1", List.of("finally requests-done"),
+            // peer3 loses its only link, so no peer has the duty to report its crash.
+            "gossip-lab peer1", List.of("finally dead-reported", "finally no-unreported-deaths"));
+
     /**
      * A lab, with its times in milliseconds.
      *
      * @param started a time at which the victims have started
      * @param length how long the unchanged lab runs
-     * @param victims the nodes that faults hit. The first victim can restart at {@code started} without harm
+     * @param victims the nodes that faults hit
      */
     private record Lab(String command, int started, int length, List<String> victims) {
+
+        String name() {
+            return command.replaceFirst(" .*", "");
+        }
 
         @Override
         public String toString() {
@@ -53,10 +86,6 @@ class LabQuestionsTest {
                     lab.victims.get(random.nextInt(lab.victims.size())),
                     lab.length - 1 - random.nextInt(number % 2 == 0 ? span / 15 : span),
                     number % 3 == 0 ? 0 : 1 + random.nextInt(lab.length));
-        }
-
-        Question about(String other) {
-            return new Question(option, other, at, lasting);
         }
 
         @Override
@@ -134,16 +163,46 @@ class LabQuestionsTest {
     @MethodSource({"labs", "otherAlgorithms"})
     @Tag("proof")
     void aHarmlessRestartChangesNoVerdictOnALaterFault(Lab lab) {
-        String node = lab.victims.get(0);
         String plain = lab.command + " --until " + 5 * lab.length / 2 + "ms" + allChecks(lab);
-        String restarted = plain + new Question("--crash", node, lab.started, 10);
-        assertEquals(failedChecks(run(plain)), failedChecks(run(restarted)), restarted);
+        Set<String> failedAnyway = Set.copyOf(failedChecks(run(plain)));
 
-        assertAll(IntStream.range(0, QUESTIONS).mapToObj(number -> () -> {
-            Question later = Question.draw(lab, number, lab.length / 2).about(node);
+        assertAll(lab.victims.stream().map(node -> () -> {
+            String restarted = plain + new Question("--crash", node, lab.started, 10);
+            String key = lab.name() + " " + node;
+            List<String> changed = CHANGED_BY_RESTART.getOrDefault(key, List.of());
+            assertEquals(
+                    Set.copyOf(changed),
+                    Sets.symmetricDifference(failedAnyway, Set.copyOf(failedChecks(run(restarted)))),
+                    restarted);
 
-            assertEquals(failedChecks(run(plain + later)), failedChecks(run(restarted + later)), lab + " " + later);
+            List<String> known = Stream.concat(changed.stream(), CHANGED_LATER.getOrDefault(key, List.of()).stream())
+                    .toList();
+            for (String later : laterFaults(lab, node)) {
+                assertEquals(
+                        failedExcept(known, plain + later), failedExcept(known, restarted + later), restarted + later);
+            }
         }));
+    }
+
+    /** A node that is cut off suspects all others, which can hide how a check treats the node itself. So the node is also paused. */
+    private static List<String> laterFaults(Lab lab, String node) {
+        int planned = lab.command.contains("faults=[]")
+                ? 0
+                : scenario(lab).faults().entries().size();
+        String pause = " --set faults[" + planned + "]={'at':'" + 3 * lab.length / 4 + "ms','pause':'" + node + "'}";
+        return Stream.concat(
+                        Stream.of(pause),
+                        IntStream.range(0, QUESTIONS)
+                                .mapToObj(number -> Question.draw(lab, number, lab.length / 2))
+                                .filter(question -> question.node.equals(node))
+                                .map(Question::toString))
+                .toList();
+    }
+
+    private List<String> failedExcept(List<String> known, String command) {
+        return failedChecks(run(command)).stream()
+                .filter(check -> !known.contains(check))
+                .toList();
     }
 
     static Stream<Lab> otherAlgorithms() {
@@ -154,16 +213,18 @@ class LabQuestionsTest {
 
     /** The option that demands every check of a lab's algorithms, also the checks that the lab does not use. */
     private static String allChecks(Lab lab) {
+        return scenario(lab).algorithms().stream()
+                .flatMap(algorithm -> algorithm.checks().stream())
+                .map(check -> "{'finally':'" + check.name() + "'}")
+                .distinct()
+                .collect(Collectors.joining(",", " --set expect=[", "]"));
+    }
+
+    private static Scenario scenario(Lab lab) {
         AlgorithmRegistry registry = AlgorithmRegistry.ofClassPath();
         return new ScenarioReader(registry)
-                        .read(lab.command.replaceFirst(" .*", "") + ".yaml", registry.scenarios(), Overrides.none())
-                        .orThrow()
-                        .algorithms()
-                        .stream()
-                        .flatMap(algorithm -> algorithm.checks().stream())
-                        .map(check -> "{'finally':'" + check.name() + "'}")
-                        .distinct()
-                        .collect(Collectors.joining(",", " --set expect=[", "]"));
+                .read(lab.name() + ".yaml", registry.scenarios(), Overrides.none())
+                .orThrow();
     }
 
     private JsonNode run(String command) {
