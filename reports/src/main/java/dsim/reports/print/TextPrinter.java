@@ -81,7 +81,7 @@ public final class TextPrinter {
         List<Hint.ShorterForms> shorter = ImmutableList.copyOf(Iterables.filter(evidence, Hint.ShorterForms.class));
         evidence.removeIf(Hint.ShorterForms.class::isInstance);
         List<Section> warnings = ownWarnings.isEmpty() ? warningsIn(document.sections()) : ownWarnings;
-        List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer));
+        List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer, document));
         int trail = Iterables.indexOf(evidence, Headline::isTrail);
         String more = MORE + (hidesNext(document) ? " (both also give the commands to run next)" : "");
         int linesMax =
@@ -190,13 +190,20 @@ public final class TextPrinter {
                             PlainText.wrapped(question, style.width()).forEach(text::line));
         }
         sections.forEach(this::section);
+        if (isBrief) {
+            closing(document).forEach(this::section);
+        }
         return text.gap() + ending(document, more);
     }
 
-    /** The sentences that the evidence has not shown already. See {@link Answer#leadingWith}. */
-    private static ImmutableList<String> sentencesBelowEvidence(Answer answer) {
+    private static Iterable<Section> closing(Document document) {
+        return Iterables.concat(Iterables.transform(Iterables.filter(document.sections(), Hint.Closing.class), Hint.Closing::sections));
+    }
+
+    /** The sentences that neither the evidence nor the closing shows. See {@link Answer#leadingWith}. */
+    private static ImmutableList<String> sentencesBelowEvidence(Answer answer, Document document) {
         List<String> sentences = new ArrayList<>(answer.sentences());
-        for (Section section : answer.evidence()) {
+        for (Section section : Iterables.concat(answer.evidence(), closing(document))) {
             if (section instanceof Paragraphs shown) {
                 sentences.removeAll(shown.paragraphs());
             }

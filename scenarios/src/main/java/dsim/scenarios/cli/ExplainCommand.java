@@ -13,6 +13,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioKey;
 import dsim.scenarios.model.Scenario;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         description = {
             "Explains a word of a scenario or a report.",
-            "It may be a key, a term, or the name of a scenario, algorithm, check or metric."
+            "It may be a key, a term, a saved run, a scenario, an algorithm, a check or a metric."
         },
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
@@ -43,6 +44,7 @@ final class ExplainCommand implements Callable<Integer> {
     private static final int NAMES_MAX = 40;
 
     private final Console console;
+    private final ScenarioSource source;
     private final Supplier<ImmutableSet<ScenarioKey>> keys;
     private final Supplier<HelpIndex> vocabulary;
 
@@ -53,6 +55,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     ExplainCommand(Console console) {
         this.console = console;
+        this.source = SavedRuns.sourceForReading(console);
         this.keys = Suppliers.memoize(() -> ScenarioKey.all(console.algorithms()));
         this.vocabulary = Suppliers.memoize(() -> new HelpIndex(console.algorithms()).withPrograms());
     }
@@ -61,7 +64,7 @@ final class ExplainCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PlainText page = new PlainText(console.screen().width());
         if (console.algorithms().scenarios().has(name)) {
-            explainScenario(page);
+            explainScenario(page, "a scenario", new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8));
         }
         words().filter(word -> word.name().equals(name)).forEach(word -> explain(page, word));
         explainKeys(page);
@@ -70,6 +73,9 @@ final class ExplainCommand implements Callable<Integer> {
                         page.line(name + " is a word of the reports.").paragraph("meaning", meaning));
         if (page.isEmpty()) {
             explainValue(page);
+        }
+        if (page.isEmpty()) {
+            source.saved(name).ifPresent(saved -> explainScenario(page, "a saved run of " + saved.name(), saved.yaml()));
         }
         if (page.isEmpty()) {
             throw new UsageException("unknown name '" + name + "'. " + AlgorithmRegistry.hint(name, known()));
@@ -132,17 +138,20 @@ final class ExplainCommand implements Callable<Integer> {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    private void explainScenario(PlainText page) throws IOException {
+    private void explainScenario(PlainText page, String kind, String yaml) {
         Scenario scenario =
-                new ScenarioSource(console).read(name, Overrides.none()).orThrow();
-        page.line(name + " is a scenario.");
+                source.read(name, Overrides.none()).orThrow();
+        page.line(name + " is " + kind + ".");
         page.gap();
         page.paragraph("question", scenario.question());
         page.paragraph("expected", scenario.expected());
+        source.saved(name).ifPresent(saved -> {
+            page.paragraph("seed", scenario.seed().text());
+            page.paragraph("changed", String.join(", ", saved.settings()));
+        });
         page.gap();
         if (!console.screen().isBrief()) {
-            new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8)
-                    .lines()
+            yaml.lines()
                     .forEach(line -> page.line("    " + line));
         }
         page.gap()

@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -119,6 +120,26 @@ class SavedRunTest {
         dsim("run ring-process-five-starts --out saved");
 
         dsim(command).assertSays(ExitCode.OK);
+    }
+
+    @Test
+    void explainsIt() {
+        dsim(RUN + " --out saved");
+
+        dsim("explain saved --brief").assertSays(ExitCode.OK, "bully-leader-crash", "seed 3", "network.latency=10ms");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--crash leader@12s, pass, student4 wins", "--partition student1@3s, fail, leader-agreed"})
+    void theLastScreenShowsTheComparison(String change, String verdict, String conclusion) {
+        dsim("run gcd-birthday-election --out saved");
+
+        List<String> lines = dsim("run saved --brief " + change).out().lines().toList();
+
+        String screen = String.join(" ", lines.subList(Math.max(0, lines.size() - 23), lines.size())).replaceAll(" +", " ");
+        for (String part : List.of("verdict pass " + verdict, "The runs part", conclusion)) {
+            assertTrue(screen.contains(part), screen);
+        }
     }
 
     @Test

@@ -237,6 +237,7 @@ class ShortOptionsTest {
     @CsvSource({
         "gcd-birthday-election --set nodes.student2.identity.days=1, 2, nodes.student.identity=[",
         "torrent-server-against-peers --set nodes.peer.up=0, 2, 10kbit/s",
+        "arbitrage-bellman-ford --set nodes.detector.params.margin=0.5%, 2, tolerance",
         "cristian-lab --latency 11s, 1, answer-within",
         "cristian-lab --latency 6s, 1, answer-within"
     })

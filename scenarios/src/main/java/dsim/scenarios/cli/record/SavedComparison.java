@@ -6,6 +6,7 @@ import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
+import dsim.document.Hint;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -120,16 +121,15 @@ public final class SavedComparison {
         sections.add(table.build());
     }
 
-    /** The short answer begins with the comparison, because the answer of a failed run may lose its end to fit the screen. */
     private Document addTo(Document report) {
         ImmutableList<String> said = ImmutableList.copyOf(sentences);
-        Answer answer = new Answer(said, ImmutableList.copyOf(sections)).showing(new Paragraphs("", "", said));
+        Hint closing = new Hint.Closing(ImmutableList.<Section>builder().addAll(sections).add(new Paragraphs("", "", said)).build());
         return new Document(
                 report.title(),
                 report.status(),
                 report.summary(),
                 ImmutableList.<Section>builder()
-                        .add(answer)
+                        .add(new Answer(said, ImmutableList.of()), closing)
                         .addAll(report.sections())
                         .addAll(sections)
                         .build(),
