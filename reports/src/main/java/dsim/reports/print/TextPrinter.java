@@ -197,7 +197,8 @@ public final class TextPrinter {
     }
 
     private static Iterable<Section> closing(Document document) {
-        return Iterables.concat(Iterables.transform(Iterables.filter(document.sections(), Hint.Closing.class), Hint.Closing::sections));
+        return Iterables.concat(
+                Iterables.transform(Iterables.filter(document.sections(), Hint.Closing.class), Hint.Closing::sections));
     }
 
     /** The sentences that neither the evidence nor the closing shows. See {@link Answer#leadingWith}. */

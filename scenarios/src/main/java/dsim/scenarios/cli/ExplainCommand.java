@@ -64,7 +64,10 @@ final class ExplainCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PlainText page = new PlainText(console.screen().width());
         if (console.algorithms().scenarios().has(name)) {
-            explainScenario(page, "a scenario", new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8));
+            explainScenario(
+                    page,
+                    "a scenario",
+                    new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8));
         }
         words().filter(word -> word.name().equals(name)).forEach(word -> explain(page, word));
         explainKeys(page);
@@ -75,7 +78,8 @@ final class ExplainCommand implements Callable<Integer> {
             explainValue(page);
         }
         if (page.isEmpty()) {
-            source.saved(name).ifPresent(saved -> explainScenario(page, "a saved run of " + saved.name(), saved.yaml()));
+            source.saved(name)
+                    .ifPresent(saved -> explainScenario(page, "a saved run of " + saved.name(), saved.yaml()));
         }
         if (page.isEmpty()) {
             throw new UsageException("unknown name '" + name + "'. " + AlgorithmRegistry.hint(name, known()));
@@ -139,8 +143,7 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void explainScenario(PlainText page, String kind, String yaml) {
-        Scenario scenario =
-                source.read(name, Overrides.none()).orThrow();
+        Scenario scenario = source.read(name, Overrides.none()).orThrow();
         page.line(name + " is " + kind + ".");
         page.gap();
         page.paragraph("question", scenario.question());
@@ -151,8 +154,7 @@ final class ExplainCommand implements Callable<Integer> {
         });
         page.gap();
         if (!console.screen().isBrief()) {
-            yaml.lines()
-                    .forEach(line -> page.line("    " + line));
+            yaml.lines().forEach(line -> page.line("    " + line));
         }
         page.gap()
                 .rows("next", ImmutableList.of(console.call().with("run", name).toString()))

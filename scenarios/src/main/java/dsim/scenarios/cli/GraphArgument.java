@@ -102,7 +102,8 @@ final class GraphArgument {
     ImmutableList<Graphs> read(
             Console console, Trials trials, Interruption interruption, List<Integer> sizes, List<Long> seeds) {
         String given = name.orElseThrow();
-        if (isDataFile(console, given)) {
+        ScenarioSource source = SavedRuns.source(console, consent);
+        if (isDataFile(console, given) && source.saved(given).isEmpty()) {
             if (!sizes.isEmpty() || !seeds.isEmpty() || !set.values().isEmpty()) {
                 throw new UsageException("'" + given
                         + "' is one fixed graph: --sizes, --seeds and --set need a scenario or a saved run");
@@ -114,7 +115,6 @@ final class GraphArgument {
                     ImmutableList.of(),
                     ImmutableList.of("dsim has read " + sample.summary() + ".")));
         }
-        ScenarioSource source = SavedRuns.source(console, consent);
         ImmutableList.Builder<Graphs> bySize = ImmutableList.builder();
         for (Optional<String> size : eachOrDefault(sizes)) {
             ChangedScenario changed = changes(size).of(console, source, given);

@@ -135,7 +135,6 @@ public final class Moment implements TraceSink {
 
     /** No id travels through real sockets, and a caller has a port of its own, so a live run goes by the receiver and the content. */
     private long key(TraceEvent event) {
-
         return isLive ? Mix.step(receiver(event).key(), Schema.fingerprintOf(event.subject())) : event.message();
     }
 
@@ -164,7 +163,6 @@ public final class Moment implements TraceSink {
 
     /** Removes the copy that arrives or is dropped. Among equal messages, it prefers the copy of the known sender. */
     private Optional<Message> end(TraceEvent event) {
-
         List<Message> copies = waiting.get(key(event));
         int own = Iterables.indexOf(copies, copy -> copy.from().host().equals(sender(event)));
         boolean isUnknown = own < 0 && (copies.isEmpty() || nodes.containsKey(sender(event)));

@@ -11,6 +11,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** A word of one command works in the others. The oracle is the long spelling. */
+/**
+ * A word of one command works in the others. The oracle is the long spelling.
+ *
+ * <p>The help shows no aliases, so the lists in {@code public-interface} lack them. These tests keep them for later releases.
+ */
+@Tag("proof")
 class SameWordTest {
 
     @TempDir

@@ -62,7 +62,7 @@ class SavedRunLawsTest {
     @ParameterizedTest
     @MethodSource("smallScenarios")
     void holdFor(String scenario) {
-        String whole = "run " + scenario + " --seed 11";
+        String whole = "run " + scenario + " --seed 11 --latency 3ms..9ms";
         JsonNode saved = json(whole + " --out saved");
 
         assertSameRun(saved, json("run saved"));
@@ -73,7 +73,7 @@ class SavedRunLawsTest {
     /** The instant is that of the middle message, so that something is under way. */
     private void assertStateOfPage(String name) {
         Scenario scenario = new ScenarioSource(Shell.in(directory).console())
-                .read(name, Overrides.none().withSeed("11"))
+                .read(name, Overrides.none().withSeed("11").withSet("network.latency=3ms..9ms"))
                 .orThrow();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
         List<Long> sendings = new ArrayList<>();

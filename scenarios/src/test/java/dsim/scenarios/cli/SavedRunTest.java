@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class SavedRunTest {
                         .asString());
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -136,7 +138,8 @@ class SavedRunTest {
 
         List<String> lines = dsim("run saved --brief " + change).out().lines().toList();
 
-        String screen = String.join(" ", lines.subList(Math.max(0, lines.size() - 23), lines.size())).replaceAll(" +", " ");
+        String screen = String.join(" ", lines.subList(Math.max(0, lines.size() - 23), lines.size()))
+                .replaceAll(" +", " ");
         for (String part : List.of("verdict pass " + verdict, "The runs part", conclusion)) {
             assertTrue(screen.contains(part), screen);
         }
@@ -152,6 +155,14 @@ class SavedRunTest {
         for (String command : List.of("run", "sweep", "hunt", "explore", "live run")) {
             dsim(command + " programs.json").assertSays(ExitCode.USAGE, "--run-programs");
             dsim(command + " edited.json").assertSays(ExitCode.USAGE, "modified");
+        }
+        for (String command : List.of(
+                "replay %s --until 1ns",
+                "diff %s --change seed=2",
+                "export %s --seed 2 --format mermaid",
+                "measure alpha %s",
+                "replay edited.json --against %s")) {
+            dsim(command.formatted("programs.json")).assertSays(ExitCode.USAGE, "--run-programs");
         }
         dsim("replay edited.json --until 1s").assertSays(ExitCode.USAGE, "modified");
     }
@@ -232,6 +243,7 @@ class SavedRunTest {
         }
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @ValueSource(strings = {"cristian-lab", "bitcoin-tampered-unvalidated"})
     void exportsAShippedScenarioWithItsComments(String name) throws IOException {

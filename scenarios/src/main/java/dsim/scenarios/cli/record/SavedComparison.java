@@ -5,8 +5,8 @@ import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Numbers;
 import dsim.document.Hint;
+import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -123,7 +123,10 @@ public final class SavedComparison {
 
     private Document addTo(Document report) {
         ImmutableList<String> said = ImmutableList.copyOf(sentences);
-        Hint closing = new Hint.Closing(ImmutableList.<Section>builder().addAll(sections).add(new Paragraphs("", "", said)).build());
+        Hint closing = new Hint.Closing(ImmutableList.<Section>builder()
+                .addAll(sections)
+                .add(new Paragraphs("", "", said))
+                .build());
         return new Document(
                 report.title(),
                 report.status(),
