@@ -52,9 +52,9 @@ public final class Moment implements TraceSink {
     private static final Appearance PLAIN = Appearance.of("");
 
     final long nanos;
+    final boolean isLive;
     final Map<String, Node> nodes = new LinkedHashMap<>();
 
-    private final boolean isLive;
     private final AppearanceRecorder appearances = new AppearanceRecorder();
 
     /** The copies of each message that have neither arrived nor been dropped. */

@@ -47,6 +47,7 @@ public final class MomentReport {
     private static final int LINES_MAX = 5;
     private static final int NAMES_MAX = 3;
     private static final int REPORT_MAX = 100;
+    private static final String UNSEEN = "Messages to and from other programs are not counted.";
 
     private final Moment moment;
     private final List<Node> nodes;
@@ -107,7 +108,8 @@ public final class MomentReport {
         if (showsTables) {
             nodes.forEach(node -> states.addAll(tables(node)));
         }
-        Answer answer = new Answer(ImmutableList.of(traffic()), states.build())
+        Answer answer = new Answer(
+                        Answer.of(traffic(), moment.isLive ? UNSEEN : "").sentences(), states.build())
                 .showing(messages(
                         messages.size() > LINES_MAX ? "The oldest messages under way" : "Messages under way",
                         Iterables.limit(messages, LINES_MAX)));

@@ -177,6 +177,7 @@ class SavedRunTest {
                 List.of("", "", "leader"),
                 column(json("replay live.rec --until 100ms").get("nodes"), "roles"));
         dsim("replay live.rec --node p1").assertSays(ExitCode.OK, "p1 receives Coordinator from p3");
+        dsim("replay live.rec --until 100ms").assertSays(ExitCode.OK, "other programs");
         dsim("replay live.rec --until 1h").assertSays(ExitCode.USAGE, "ends at");
     }
 
