@@ -18,18 +18,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for columns that could be the ends of the edges instead of a table's first columns. Such columns either have the names of nodes,
- * or their values behave like nodes: they repeat, and many occur in both columns. Weights, times and ids of edges do not.
+ * Looks for columns that could be the ends of the edges instead of a table's first columns. Such columns either have the names of two ends,
+ * or their values behave like nodes: many occur in both columns.
+ *
+ * <p>Values alone prove little. The two ends in a bipartite graph share no value, and small weights look like the numbers of nodes. So
+ * values lead to a refusal only if something also speaks against the first columns. Otherwise, they lead to a warning.
  */
 final class RivalEnds {
-    private static final Pattern NAME_OF_NODES = Pattern.compile(
-            "(node|vertex|peer|user|source|src|from|sender|target|dst|dest|destination|to|receiver|recipient|parent|child|[uvab])"
-                    + "(id)?[012ab]?(id|pub|pubkey|key|name|ip|addr|address)?");
+    /** Two names with the same ending, such as {@code node1_id,node2_id} or {@code sender,receiver}. */
+    private static final Pattern NAMES_OF_ENDS = Pattern.compile("(?:(node|vertex|peer|user)(id|)[01a]"
+            + "|source|src|from|sender|parent|u)(\\w*),"
+            + "(?:\\1\\2[12b]|target|dst|dest|destination|to|receiver|recipient|child|v)\\3");
+
+    private static final Pattern NAME_OF_ATTRIBUTE = Pattern.compile(
+            "(edge|link)[12]?id|round|step|year|\\w*(time|timestamp)|date|weight|cost|length|distance|capacity|count|rating|score");
+
+    /** Seconds or milliseconds since 1970, or a date. */
+    private static final Pattern TIME = Pattern.compile("1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*");
 
     private static final int ROWS_MAX = 200_000;
     private static final int COLUMNS_MAX = 24;
 
-    /** A few common values also occur among small weights. */
+    /** A few common values also occur among small weights. In a short table, a quarter of the number of rows is enough. */
     private static final int COMMON_VALUES_MIN = 10;
 
     /** The least share of all values of two columns of nodes that occur in both. */
@@ -49,42 +59,81 @@ final class RivalEnds {
     /**
      * Checks the columns that a table's layout suggests.
      *
+     * @return a warning if other columns could be the ends too
      * @throws AmbiguousEndsException if other columns look more like the ends
      */
-    void refuseRivalsOf(EndColumns assumed) {
-        if (width == assumed.target() + 1 || hasNamesOfNodes(assumed)) {
-            return;
+    Optional<String> check(EndColumns assumed) {
+        if (width <= assumed.target() + 1 || hasNamesOfEnds(assumed)) {
+            return Optional.empty();
         }
-        Optional<EndColumns> rival =
-                pairs(assumed.source()).filter(this::hasNamesOfNodes).findFirst();
-        if (rival.isEmpty() && commonNodes(assumed) == 0) {
-            rival = pairs(assumed.source())
-                    .max(Comparator.comparingInt(this::commonNodes))
-                    .filter(pair -> commonNodes(pair) >= COMMON_VALUES_MIN);
+        boolean behavesLikeNodes = !hasKey(assumed) && commonNodes(assumed) > 0;
+        Optional<EndColumns> named =
+                rivals(assumed).filter(this::hasNamesOfEnds).findFirst();
+        if (behavesLikeNodes) {
+            return named.map(this::warning);
+        } else if (named.isPresent()) {
+            throw refusal(named.get(), assumed);
         }
-        if (rival.isPresent()) {
-            throw new AmbiguousEndsException(
-                    header.orElse(table.sample().get(0)).line(),
-                    ImmutableList.of(choice(rival.get()), choice(assumed)));
+        Optional<EndColumns> rival = rivals(assumed)
+                .filter(pair -> commonNodes(pair)
+                        >= Math.min(COMMON_VALUES_MIN, 1 + values(pair.source()).size() / 4))
+                .filter(pair -> !hasKey(pair) || isId(assumed.source()))
+                .max(Comparator.comparing((EndColumns pair) -> !hasKey(pair)).thenComparingInt(this::commonNodes));
+        boolean mayBeWeightedTree =
+                width == assumed.target() + 2 && commonNodes(assumed) > 0 && !isId(assumed.source());
+        if (rival.isPresent() && (hasAttribute(assumed) || hasKey(assumed) && !mayBeWeightedTree)) {
+            throw refusal(rival.get(), assumed);
         }
+        return rival.map(this::warning);
     }
 
-    private Stream<EndColumns> pairs(int first) {
-        return IntStream.range(first, width)
+    private String warning(EndColumns rival) {
+        return "other columns could be the ends too: to use them, give --edges --column " + choice(rival);
+    }
+
+    private AmbiguousEndsException refusal(EndColumns rival, EndColumns assumed) {
+        return new AmbiguousEndsException(
+                header.orElse(table.sample().get(0)).line(), ImmutableList.of(choice(rival), choice(assumed)));
+    }
+
+    private Stream<EndColumns> rivals(EndColumns assumed) {
+        return IntStream.range(assumed.source(), width)
                 .boxed()
-                .flatMap(source ->
-                        IntStream.range(source + 1, width).mapToObj(target -> new EndColumns(source, target)));
+                .flatMap(
+                        source -> IntStream.range(source + 1, width).mapToObj(target -> new EndColumns(source, target)))
+                .filter(pair -> !pair.equals(assumed));
     }
 
-    private boolean hasNamesOfNodes(EndColumns pair) {
-        return Stream.of(pair.source(), pair.target())
-                .allMatch(
-                        column -> NAME_OF_NODES.matcher(Cells.key(name(column))).matches());
+    private boolean hasNamesOfEnds(EndColumns pair) {
+        String left = Cells.key(name(pair.source()));
+        String right = Cells.key(name(pair.target()));
+        return Stream.of(left + "," + right, right + "," + left)
+                .anyMatch(names -> NAMES_OF_ENDS.matcher(names).matches());
+    }
+
+    private boolean isId(int column) {
+        return Cells.key(name(column)).matches("(edge|link)?id");
+    }
+
+    /** Whether a column contains each value only once: the ids of edges, or the children in a tree. */
+    private boolean hasKey(EndColumns pair) {
+        return !repeats(pair.source()) || !repeats(pair.target());
+    }
+
+    private boolean hasAttribute(EndColumns pair) {
+        return isAttribute(pair.source()) || isAttribute(pair.target());
+    }
+
+    private boolean isAttribute(int column) {
+        return NAME_OF_ATTRIBUTE.matcher(Cells.key(name(column))).matches()
+                || table.sample().stream()
+                        .skip(1)
+                        .allMatch(row -> TIME.matcher(row.cell(column)).matches());
     }
 
     /** The number of values that occur in both columns; 0 if the values do not behave like nodes. */
     private int commonNodes(EndColumns pair) {
-        if (!repeats(pair.source()) || !repeats(pair.target())) {
+        if (hasAttribute(pair)) {
             return 0;
         }
         Set<String> sources = values(pair.source()).elementSet();

@@ -34,6 +34,8 @@ class EdgeColumnsTest {
                 "channel,left,right,capacity | cN,pU,pV,K | left,right",
                 "round;sender;receiver | W;U;V | sender,receiver",
                 "caller,time,callee | U,T,V | caller,callee",
+                "round,left,right | W,U,V | left,right",
+                "node1_id,node1_name,node2_id,node2_name | U,pU,V,pV | node1_id,node2_id",
                 "'' | T U V | 2,3",
                 "'' | N,U,V,W | 2,3",
             })
@@ -57,12 +59,34 @@ class EdgeColumnsTest {
                 "'' | U,V,W,W",
                 "left,right,first_seen,last_seen | U,V,T,T",
                 "node1_id,node2_id,edge1_id,edge2_id | U,V,K,K",
+                "user,friend,source | U,V,web",
+                "user,friend,user_name | U,V,pU",
+                "gene1,gene2,a,b | U,V,W,W",
+                "id1,id2,user1_name,user2_name | U,V,pU,pV",
                 "Id,Source,Target,Weight | N,U,V,W",
             })
     void readsEndsThatHaveNoRival(String header, String layout) throws IOException {
         assertEquals(
                 fit(measure("", "U V")).get("alpha"),
                 fit(measure(header, layout)).get("alpha"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'' | N V | ' W' | true",
+                "employee,boss,weight | N,V | ,W | false",
+                "new,old,start,end | N,V | ,T,T | false",
+                "'' | U 900V | ' W' | true",
+                "author,paper,cites,reads | aU,pV | ,W,W | true",
+                "actor,film,start,end | aU,pV | ,T,T | false",
+            })
+    void readsTreesAndBipartiteGraphs(String header, String ends, String attributes, boolean warns) throws IOException {
+        Shell.Said said = measure(header, ends + attributes);
+
+        assertEquals(fit(measure("", ends)).get("alpha"), fit(said).get("alpha"));
+        assertEquals(warns, said.out().contains("--column"), said.out());
     }
 
     @ParameterizedTest
