@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dsim.document.Numbers;
 import dsim.reports.stats.Degrees;
@@ -119,6 +120,17 @@ class OneAlphaTest {
             assertEquals(expected.get("n"), overlay.get("peers"), source);
             assertEquals(expected.get("alpha").asDouble(), overlay.get("alpha").asDouble(), 1e-4, source);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a,b\nb,c\nc,d\nd,a", "a,b\nc,d"})
+    void givesNoAlphaToEqualDegrees(String edges) throws IOException {
+        Files.writeString(directory.resolve("graph.csv"), "source,target\n" + edges);
+
+        JsonNode overlay = json("measure alpha graph.csv --html a.html").at("/overlays/0");
+
+        assertEquals(4, overlay.get("peers").asInt());
+        assertFalse(overlay.hasNonNull("alpha"));
     }
 
     @Test

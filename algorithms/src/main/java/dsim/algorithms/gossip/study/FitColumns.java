@@ -19,7 +19,7 @@ record FitColumns<R>(Function<R, QuotedAlpha> quoted) {
 
     /** Adds the pooled fit and its tests, for people. */
     Table.Columns<R> pooled(Table.Columns<R> table) {
-        return table.numbers("", "pooled α", row -> exponent(fits(row)))
+        return table.numbers("", "pooled α", row -> fits(row).pooled().map(FitColumns::exponent))
                 .numbers("", "x_min", number(study -> study.fit().xMin(), 0))
                 .numbers("", "n_tail", number(study -> study.fit().tail(), 0))
                 .numbers("", "D", number(study -> study.fit().distance(), 3))
@@ -83,8 +83,7 @@ record FitColumns<R>(Function<R, QuotedAlpha> quoted) {
         return row -> fits(row).pooled().map(study -> Value.of(number.applyAsDouble(study), decimals));
     }
 
-    private static Value exponent(OverlayFits fit) {
-        PowerLawStudy study = fit.pooled().orElseThrow();
+    private static Value exponent(PowerLawStudy study) {
         return study.interval().isPresent()
                 ? new Value.Estimate(study.fit().alpha(), low(study), high(study))
                 : Value.of(study.fit().alpha(), 2);
