@@ -2,14 +2,22 @@ package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +51,30 @@ class NtpCommandsIT {
             assertFalse(said.out().contains("--zone"), said.out());
         }
         run("replay ntp.rec").assertSays(ExitCode.OK, "identical");
+    }
+
+    /** The answer is laid out by RFC 5905, section 7.4: leap indicator 3, version 4, mode 4, stratum 0, and the code as the reference. */
+    @ParameterizedTest
+    @CsvSource({"RATE, --tries 4", "DENY, --every 15s"})
+    void stopAtAKissOfDeath(String code, String options) throws IOException {
+        try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(300_000);
+            CompletableFuture<Shell.Said> client = CompletableFuture.supplyAsync(() -> run("live cristian 127.0.0.1:"
+                    + server.getLocalPort() + " --dialect ntp --answer-within 5min --record ntp.rec " + options));
+            DatagramPacket packet = new DatagramPacket(new byte[48], 48);
+            server.receive(packet);
+            ByteBuffer kiss = ByteBuffer.wrap(packet.getData());
+            kiss.put(0, (byte) 0xe4)
+                    .put(12, code.getBytes(StandardCharsets.US_ASCII))
+                    .putLong(24, kiss.getLong(40));
+            server.send(packet);
+
+            client.join().assertSays(ExitCode.UNREACHABLE, code);
+
+            server.setSoTimeout(1);
+            assertThrows(SocketTimeoutException.class, () -> server.receive(packet));
+        }
+        assertTrue(run("replay ntp.rec").out().contains("identical"));
     }
 
     /** Only NTP limits {@code --every}, so the error shows the dialect. The invalid port ensures that nothing is ever sent. */
