@@ -9,8 +9,8 @@ import dsim.algorithm.Trials;
 import dsim.document.Answer;
 import dsim.document.Status;
 import dsim.reports.graph.DiagramGraphs;
+import dsim.reports.stats.GraphSource.Graphs;
 import dsim.reports.stats.Tally;
-import dsim.reports.table.GraphSource.Graphs;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.UsageException;
@@ -98,7 +98,7 @@ final class GraphArgument {
         }
     }
 
-    /** See {@link dsim.reports.table.GraphSource#graphs}. */
+    /** See {@link dsim.reports.stats.GraphSource#graphs}. */
     ImmutableList<Graphs> read(
             Console console, Trials trials, Interruption interruption, List<Integer> sizes, List<Long> seeds) {
         String given = name.orElseThrow();

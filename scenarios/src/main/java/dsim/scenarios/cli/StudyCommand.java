@@ -6,7 +6,7 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
 import dsim.document.Command;
 import dsim.document.Document;
-import dsim.reports.table.GraphSource;
+import dsim.reports.stats.GraphSource;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;

@@ -11,7 +11,7 @@ import dsim.check.Measurement;
 import dsim.check.Verdict;
 import dsim.document.Command;
 import dsim.live.EndpointException;
-import dsim.reports.table.GraphSource;
+import dsim.reports.stats.GraphSource;
 import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;

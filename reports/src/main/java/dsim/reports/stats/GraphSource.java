@@ -1,10 +1,12 @@
-package dsim.reports.table;
+package dsim.reports.stats;
 
 import com.google.common.collect.ImmutableList;
-import dsim.reports.stats.Tally;
 import java.util.List;
 
-/** Gives a study the graphs of the run or file that the user has named. The trials of {@code dsim measure} implement this. */
+/**
+ * Gives a study the graphs of the run or file that the user has named. The trials of {@code dsim measure} implement this.
+ * Internal: may change in any release.
+ */
 public interface GraphSource {
 
     /** Marks the options of a study whose command takes a run or a file as its argument. */
