@@ -180,7 +180,7 @@ class DocsTest {
     }
 
     /** Runs a line if it calls dsim, checks its exit code, and returns what it prints. */
-    private static String run(Shell shell, Page page, String line) {
+    private String run(Shell shell, Page page, String line) {
         Matcher command = LINE.matcher(line);
         if (command.matches()) {
             int expected = command.group(2) == null ? ExitCode.OK : Integer.parseInt(command.group(2));
@@ -193,7 +193,8 @@ class DocsTest {
                 isEndless = true;
                 expected = ExitCode.OK;
             }
-            Shell.Said said = shell.run(words(isEndless ? arguments + " --help" : arguments));
+            Shell.Said said =
+                    shell.run(LocalCommand.checked(directory, words(isEndless ? arguments + " --help" : arguments)));
             assertEquals(expected, said.exitCode(), page + ": " + line + "\n" + said.out() + said.err());
             return said.out() + said.err();
         }

@@ -112,17 +112,21 @@ class LabsPageIT {
         Matcher stop = CTRL_C.matcher(line);
         Shell shell = Shell.in(directory);
         if (start.matches()) {
-            Running command = shell.start(DocsTest.words(start.group(1) + " --brief"));
+            Running command = shell.start(words(start.group(1)));
             assertNull(terminals.put(start.group(2), command), "the terminal is busy: " + line);
             command.prints("LIVE ");
             OWN_PORT.matcher(written).results().forEach(port -> servers.put(port.group(), command));
         } else {
             Shell.Said said = stop.matches()
                     ? Objects.requireNonNull(terminals.remove(stop.group(1))).stop()
-                    : shell.run(DocsTest.words(line.replaceFirst("^dsim ", "") + " --brief"));
+                    : shell.run(words(line.replaceFirst("^dsim ", "")));
             said.assertSays(0);
             printed.append(said.out()).append(said.err());
         }
+    }
+
+    private String[] words(String arguments) {
+        return LocalCommand.checked(directory, DocsTest.words(arguments + " --brief"));
     }
 
     /** A simulation is repeatable, so the page must show each of its numbers exactly. */

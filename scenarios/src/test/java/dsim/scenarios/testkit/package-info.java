@@ -6,6 +6,7 @@
  * <ul>
  *   <li>In a block marked {@code sh}, it runs each line that calls dsim. It expects exit code 0, unless a comment such as
  *       {@code # exit 1} names another code. If a command would never end, or needs the packaged jar, only its options are checked.
+ *       It refuses to run a command that could reach another machine, so put those commands into a block marked {@code text}.
  *   <li>An earlier command on the page must have printed each line of a block marked {@code output}, except lines with {@code ...}.
  *   <li>A block that begins with {@code # file: NAME} is written to that file.
  *   <li>A block marked {@code java} is compiled.
