@@ -53,7 +53,7 @@ abstract class ExchangeCodec implements Codec<FeedMessage> {
     /**
      * Translates a message of the exchange.
      *
-     * @throws IllegalArgumentException if a necessary field is missing or invalid
+     * @throws IllegalArgumentException if a necessary field is invalid
      */
     abstract ExchangeMessage read(JsonObject json);
 
@@ -116,10 +116,12 @@ abstract class ExchangeCodec implements Codec<FeedMessage> {
         }
     }
 
-    /** A price or size, written as a number or as a string. */
+    /** A price or size, written as a number or as a string. Without a value it is 0: no offer, or an unknown size. */
     static double number(JsonObject json, String field) {
         Object value = json.get(field);
-        if (value instanceof Number number) {
+        if (value == null) {
+            return 0;
+        } else if (value instanceof Number number) {
             return number.doubleValue();
         }
         try {
