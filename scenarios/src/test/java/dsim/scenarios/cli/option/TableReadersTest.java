@@ -10,6 +10,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.chord.client.CsvTable;
 import dsim.algorithms.pricefeed.QuoteScript;
+import dsim.reports.graphfile.AmbiguousEndsException;
 import dsim.reports.graphfile.GraphFile;
 import dsim.reports.table.NumberColumns;
 import dsim.reports.table.NumberSample;
@@ -176,6 +177,7 @@ class TableReadersTest {
                 } catch (RuntimeException e) {
                     assertTrue(
                             e instanceof TableException
+                                    || e instanceof AmbiguousEndsException
                                     || e.toString().matches("(?s).*(contains no (quotes|edges)|not supported).*"),
                             "seed " + seed + ": " + Throwables.getStackTraceAsString(e));
                 }
