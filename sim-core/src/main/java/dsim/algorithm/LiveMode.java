@@ -161,6 +161,11 @@ public final class LiveMode<C extends Record, M, O extends Record> {
         return parts.shorthand.apply(argument);
     }
 
+    /** Internal: see {@link Builder#expecting}. */
+    public Optional<String> expectations(C config) {
+        return parts.expectations.apply(config);
+    }
+
     public boolean isIpv4Only() {
         return parts.isIpv4Only;
     }
@@ -220,6 +225,7 @@ public final class LiveMode<C extends Record, M, O extends Record> {
                 ImmutableMap.builder();
         private Optional<DialectPort> dialectPort = Optional.empty();
         private Function<String, ImmutableMap<String, String>> shorthand = argument -> ImmutableMap.of();
+        private Function<C, Optional<String>> expectations = config -> Optional.empty();
         private boolean isIpv4Only;
         private boolean isAnnouncingAddress;
         private Predicate<C> isSharingHost = config -> false;
@@ -312,6 +318,12 @@ public final class LiveMode<C extends Record, M, O extends Record> {
          */
         public Builder<C, M, O> shorthand(Function<String, ImmutableMap<String, String>> parameters) {
             shorthand = parameters;
+            return this;
+        }
+
+        /** Internal: replaces the scenario's list {@code expect} if the parameters of the main group meet a condition. */
+        public Builder<C, M, O> expecting(Predicate<C> when, String yaml) {
+            expectations = config -> when.test(config) ? Optional.of(yaml) : Optional.empty();
             return this;
         }
 

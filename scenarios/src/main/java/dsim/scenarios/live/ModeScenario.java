@@ -106,6 +106,12 @@ public final class ModeScenario {
         return this;
     }
 
+    /** Replaces the checks by a list such as {@code [{always: loops-pay}]}. */
+    public ModeScenario expect(String checks) {
+        overrides.add("expect=" + checks);
+        return this;
+    }
+
     /** Compiles the scenario; its nodes may send to {@code HOST:PORT}. */
     public ParseResult read(long seed) {
         String file = name + ".yaml";
