@@ -38,7 +38,8 @@ final class Delays implements ReportObserver {
         MISSED
     }
 
-    private record Sighting(Address detector, MarketHistory.Window window, Optional<Long> seenNanos) {
+    private record Sighting(
+            Address detector, MarketHistory.Window window, Optional<Long> seenNanos, boolean isAfterLastPrice) {
         Optional<Long> delayNanos() {
             return seenNanos.map(seen -> seen - window.fromNanos());
         }
@@ -98,7 +99,8 @@ final class Delays implements ReportObserver {
             Map<MarketHistory.Window, Optional<Long>> seen = new LinkedHashMap<>();
             view.finds.forEach((find, nanos) -> seen.putIfAbsent(view.market.windowOf(find), Optional.of(nanos)));
             view.market.finds().forEach(find -> seen.putIfAbsent(view.market.windowOf(find), Optional.empty()));
-            seen.forEach((window, nanos) -> all.add(new Sighting(detector, window, nanos)));
+            seen.forEach((window, nanos) ->
+                    all.add(new Sighting(detector, window, nanos, window.fromNanos() > view.market.nanosOf(view.row))));
         });
         all.sort(Comparator.comparingLong(each -> each.window().fromNanos()));
         return all;
@@ -120,11 +122,16 @@ final class Delays implements ReportObserver {
         }
         LongSummaryStatistics delays = new LongSummaryStatistics();
         all.forEach(each -> each.delayNanos().ifPresent(delays::accept));
+        long unreceived = all.stream().filter(Sighting::isAfterLastPrice).count();
         Answer answer = Answer.of(
                 "Of " + Numbers.counted(all.size(), "chance") + " to profit, the "
                         + (views.size() == 1 ? "detector" : "detectors") + " saw " + count(all, Outcome.IN_TIME)
                         + " in time, " + count(all, Outcome.ALREADY_ENDED) + " after the cycle had ended, and "
                         + count(all, Outcome.MISSED) + " not at all.",
+                unreceived == 0
+                        ? ""
+                        : "The run ended before the prices of " + Numbers.counted(unreceived, "missed chance")
+                                + " had arrived.",
                 delays.getCount() == 0 ? "" : "A cycle was seen " + range(delays) + " after it began.",
                 all.size() > SHOWN_MAX ? "Add --details to see all cycles." : "");
         return ImmutableList.of(table(all), answer.showing(table(all.subList(0, Math.min(all.size(), SHOWN_MAX)))));

@@ -78,7 +78,7 @@ final class NearestMiss implements TraceSink {
                                                         + "."
                                                 : "It would not pay even without a fee.")
                                         + Trades.onOffer(cycle))
-                        .showing(Trades.of("", "", cycle)),
+                        .showing(trades),
                 Facts.of(
                         "nearestMiss",
                         "The nearest miss",
