@@ -139,10 +139,12 @@ final class LiveDetector implements LiveObserver {
                         Column.words("from", "from"),
                         Column.words("to", "to"),
                         Column.numbers("rate", "rate", ""),
-                        Column.words("market", "quote"),
-                        Column.numbers("price", "price", ""),
+                        Column.words("pair", "quote"),
+                        Column.numbers("pairPrice", "price", ""),
                         Column.numbers("quotedAt", "quoted at", "us"),
-                        Column.numbers("amount", "received", ""))
+                        Column.numbers("amount", "received", ""),
+                        Column.words("market", ""),
+                        Column.numbers("price", "", ""))
                 .leading(3);
         String loss = request.config().isOnExchange() ? "price withdrawn" : "quote expired";
         int number = 0;
@@ -209,7 +211,9 @@ final class LiveDetector implements LiveObserver {
                     step.pair().toString(),
                     Value.of(step.publishedPrice(), 12),
                     step.quote().micros(),
-                    Value.of(amount.doubleValue(), 10));
+                    Value.of(amount.doubleValue(), 10),
+                    step.marketInJson(),
+                    Value.of(step.priceInJson(), 12));
         }
     }
 }

@@ -48,6 +48,16 @@ public record Step(Quote quote, boolean isInverse, Fee fee) {
         return isAsk() ? quote.offer().price() : quote.price();
     }
 
+    /** The JSON field {@code market}. For a table, scripts rely on getting an ask as the reversed pair at the reciprocal price. */
+    String marketInJson() {
+        return quote.offer().isExact() ? pair().toString() : quote.market();
+    }
+
+    /** The price of the {@link #marketInJson}. */
+    double priceInJson() {
+        return quote.offer().isExact() ? publishedPrice() : quote.price();
+    }
+
     /** The published price as its shortest decimal. */
     public BigDecimal price() {
         return BigDecimal.valueOf(publishedPrice());

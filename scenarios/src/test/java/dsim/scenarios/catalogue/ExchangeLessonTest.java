@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Fees and the prices of exchanges, in the simulator and in tables. */
 class ExchangeLessonTest {
 
+    private static final String TRIANGLE = "pair,bid,ask\nEUR/USD,1,1.1\nEUR/GBP,0.9,1\nGBP/USD,1.25,1.3";
+
     @TempDir
     private Path directory;
 
@@ -46,6 +48,17 @@ class ExchangeLessonTest {
         assertEquals(List.of(nanos, nanos, "null", nanos), column(report, "delay"));
         assertEquals(List.of("1000000000", "80000000", "500000000", "400000000"), column(report, "lasted"));
         assertEquals(List.of("in time", ofShortest, "missed", "in time"), column(report, "outcome"));
+    }
+
+    /** The last cycle begins at 10 s, and its price takes 150 ms. */
+    @ParameterizedTest
+    @CsvSource({"10100ms, true", "10200ms, false"})
+    void saysIfTheRunEndsBeforeAPriceArrives(String end, boolean isTooEarly) {
+        String answer = Shell.in(directory)
+                .run("run", "arbitrage-slow-line", "--set", "stop.at=" + end, "--brief")
+                .out();
+
+        assertEquals(isTooEarly, answer.replaceAll("\\s+", " ").contains("prices of 1 missed"), answer);
     }
 
     @Test
@@ -93,7 +106,30 @@ class ExchangeLessonTest {
 
         assertEquals(
                 List.of("USD", "EUR/USD", 1.1),
-                List.of(purchase.get("from"), purchase.get("market"), purchase.getDouble("price")));
+                List.of(purchase.get("from"), purchase.get("pair"), purchase.getDouble("pairPrice")));
+    }
+
+    @Test
+    void keepsTheReleasedFieldsOfAnAskInATable() throws Exception {
+        Files.writeString(directory.resolve("t.csv"), TRIANGLE);
+
+        JsonObject report = json("live arbitrage --offline t.csv");
+
+        for (JsonObject owner : List.of(report, report.getArray("opportunities").getObject(0))) {
+            JsonObject purchase = owner.getArray("steps").getObject(0);
+            assertEquals("USD/EUR", purchase.get("market"));
+            assertEquals(1 / 1.1, purchase.getDouble("price"));
+        }
+    }
+
+    @Test
+    void doesNotWarnIfNothingPaysAfterFees() throws Exception {
+        Files.writeString(directory.resolve("t.csv"), TRIANGLE);
+
+        JsonObject report = json("live arbitrage --offline t.csv --fee 1%");
+
+        assertEquals(List.of(), report.getArray("opportunities"));
+        assertEquals(List.of(), report.getArray("warnings"));
     }
 
     @Test

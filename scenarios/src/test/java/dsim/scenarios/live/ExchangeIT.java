@@ -147,6 +147,7 @@ class ExchangeIT {
             publishCycle();
             JsonObject report = finish(run, "BestTriangle", 0);
 
+            assertEquals(new JsonArray(), report.getArray("warnings"));
             JsonObject miss = report.getObject("nearestMiss");
             assertEquals(GAIN, miss.getDouble("factorBeforeFees"), 1e-12);
             assertEquals(GAIN * Math.pow(0.98, 3), miss.getDouble("factor"), 1e-12);
@@ -221,6 +222,7 @@ class ExchangeIT {
                     finish(run, "CycleFound", 0).getArray("opportunities").getObject(0);
 
             assertEquals(GAIN * Math.pow(0.999, 3), found.getDouble("factor"), 1e-12);
+            assertEquals("币安/USDT", found.getArray("steps").getObject(1).get("market"));
         }
     }
 
