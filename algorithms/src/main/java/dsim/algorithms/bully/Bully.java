@@ -73,7 +73,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                                 Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election: the highest live node leads (Garcia-Molina 1982)")
                 .tolerates((config, nodes) -> ElectionDescription.tolerance(
-                        config.probeEvery().isPresent(), config.options().elects(/* isLate= */ true)))
+                        config.probeEvery().isPresent(), config.options().electOnStart()))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("the network is not partitioned: each side elects a leader")

@@ -61,7 +61,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                                 Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election: one lap collects the live nodes, a second announces the highest (textbooks)")
                 .tolerates((config, nodes) -> ElectionDescription.tolerance(
-                        config.probeEvery().isPresent(), config.options().elects(/* isLate= */ true)))
+                        config.probeEvery().isPresent(), config.options().electOnStart()))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
                 .assumes("without probes, no live node is skipped: a skipped leader goes on leading")
