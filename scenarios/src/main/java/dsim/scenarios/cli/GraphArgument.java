@@ -113,7 +113,7 @@ final class GraphArgument {
                     shortName(),
                     ImmutableList.of(sample.tally()),
                     ImmutableList.of(),
-                    ImmutableList.of("dsim has read " + sample.summary() + ".")));
+                    ImmutableList.of(remark(sample))));
         }
         ImmutableList.Builder<Graphs> bySize = ImmutableList.builder();
         for (Optional<String> size : eachOrDefault(sizes)) {
@@ -131,6 +131,13 @@ final class GraphArgument {
         String[] words = Stream.concat(settings(), size.stream().flatMap(n -> Stream.of("--nodes", n)))
                 .toArray(String[]::new);
         return CommandLine.populateCommand(new RunOptions(), words).changes;
+    }
+
+    private static String remark(SampleOptions.Sample sample) {
+        return "dsim has read " + sample.summary() + "."
+                + (sample.isGraph()
+                        ? ""
+                        : " It takes each number for the degree of one peer. If the rows are links, give --edges --column A,B.");
     }
 
     private boolean isDataFile(Console console, String given) {

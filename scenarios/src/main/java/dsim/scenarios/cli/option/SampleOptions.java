@@ -60,8 +60,8 @@ public final class SampleOptions {
             description = "The decimal mark, if the numbers do not show it.")
     private Optional<String> decimal = Optional.empty();
 
-    /** The values of a file, and a line on what was read. */
-    public record Sample(Tally tally, String summary) {}
+    /** The values of a file, a line on what was read, and whether the values are the degrees of a graph in that file. */
+    public record Sample(Tally tally, String summary, boolean isGraph) {}
 
     /**
      * Reads a file.
@@ -91,7 +91,7 @@ public final class SampleOptions {
         try {
             Optional<GraphDegrees> graph = graph(file, text, chosen);
             if (graph.isPresent()) {
-                return new Sample(graph.get().tally(), graph.get().summary());
+                return new Sample(graph.get().tally(), graph.get().summary(), true);
             }
             NumberSample numbers = new NumberSample(NumberColumns.find(text, column, counts, mark), areWhole);
             if (numbers.errors() > 0) {
@@ -100,7 +100,7 @@ public final class SampleOptions {
                         numbers.mistakes().lines().collect(ImmutableList.toImmutableList()));
             }
             return new Sample(
-                    counts ? Tally.ofCounts(numbers.counts()) : Tally.of(numbers.values()), numbers.summary());
+                    counts ? Tally.ofCounts(numbers.counts()) : Tally.of(numbers.values()), numbers.summary(), false);
         } catch (AmbiguousEndsException e) {
             throw new UsageException(
                     file + ": " + e.getMessage() + ". Name the two columns of the nodes:",
