@@ -131,7 +131,7 @@ final class Delays implements ReportObserver {
                 unreceived == 0
                         ? ""
                         : "The run ended before the prices of " + Numbers.counted(unreceived, "missed chance")
-                                + " had arrived.",
+                                + " had arrived. To wait for them, set a later end with --until.",
                 delays.getCount() == 0 ? "" : "A cycle was seen " + range(delays) + " after it began.",
                 all.size() > SHOWN_MAX ? "Add --details to see all cycles." : "");
         return ImmutableList.of(table(all), answer.showing(table(all.subList(0, Math.min(all.size(), SHOWN_MAX)))));

@@ -280,6 +280,23 @@ class ExchangeIT {
     }
 
     @Test
+    void namesTheUsualPath() throws Exception {
+        try (Running run = start("localhost", "--exchange binance")) {
+            server.accept().respond("404 No");
+            assertTrue(finish(run, "Interrupted", 4).getString("summary").contains("/stream"));
+        }
+    }
+
+    @Test
+    void countsThePairsWithoutAPrice() throws Exception {
+        try (Running run = kraken("--currencies all")) {
+            ticker(subscribe(), "BTC/USDT", 3, 4);
+            String answer = finish(run, "bid 3 ask 4", 0).getArray("answer").toString();
+            assertTrue(answer.contains("3 pairs, but 2 "), answer);
+        }
+    }
+
+    @Test
     void namesAnUnknownPair() throws Exception {
         try (Running run = kraken("--pairs BTC/ETH")) {
             listPairs();

@@ -27,6 +27,11 @@ public enum Exchange {
         };
     }
 
+    /** The path in the URL of the real exchange, such as {@code /v2}. */
+    String usualPath() {
+        return url.substring(url.indexOf('/', "wss://".length()));
+    }
+
     public String title() {
         return title;
     }

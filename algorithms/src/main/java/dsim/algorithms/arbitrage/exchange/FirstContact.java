@@ -1,5 +1,6 @@
 package dsim.algorithms.arbitrage.exchange;
 
+import dsim.actor.DisconnectCause;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.PairsChosen;
 import dsim.algorithms.pricefeed.ExchangeMessage.Ping;
@@ -80,9 +81,20 @@ public final class FirstContact implements TraceSink {
                         + config.url().orElseThrow() + ": " + cause()));
     }
 
+    private String advice(Outage last) {
+        return last instanceof Outage.Disconnection lost
+                        && lost.cause()
+                                .filter(it -> it.kind() == DisconnectCause.Kind.NO_WEBSOCKET)
+                                .isPresent()
+                        && last.pause().isZero()
+                ? config.title() + "'s usual path is "
+                        + config.exchange().orElseThrow().usualPath()
+                : last.advice();
+    }
+
     private String cause() {
         if (outage.isPresent()) {
-            return outage.get().description() + ". " + outage.get().advice();
+            return outage.get().description() + ". " + advice(outage.get());
         } else if (!isConnected) {
             return "the run ended before the connection was open. dsim uses no proxy";
         }

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.FellBehind;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.PairsChosen;
 import dsim.algorithms.pricefeed.ExchangeMessage.PairList;
 import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
 import dsim.algorithms.pricefeed.ExchangeMessage.Rejected;
@@ -46,10 +47,15 @@ public final class Reception implements TraceSink {
     private long lagNanos;
     private long nowNanos;
     private int unreadable;
+    private int followed;
 
     public Reception(ExchangeConfig config, Address detector) {
         this.config = config;
         this.detector = detector;
+        // Without the exchange's list, nobody knows which pairs exist among the named currencies.
+        this.followed = config.listsPairs() || config.currencies().isPresent()
+                ? 0
+                : config.candidates().size();
     }
 
     @Override
@@ -70,6 +76,8 @@ public final class Reception implements TraceSink {
             beginGap(nowNanos, "the detector crashed");
         } else if (subject instanceof FellBehind behind) {
             lagNanos = Math.max(lagNanos, behind.lag().toNanos());
+        } else if (subject instanceof PairsChosen chosen) {
+            followed = chosen.count();
         } else if (subject instanceof PairList list) {
             unreadable = Math.max(unreadable, list.unreadable());
         } else if (subject instanceof Rejected rejection && rejection.pair().isPresent()) {
@@ -118,6 +126,10 @@ public final class Reception implements TraceSink {
                         ? Answer.of()
                         : Answer.of(
                                 gapsInWords(listed),
+                                followed > priced.size()
+                                        ? "The detector follows " + Numbers.counted(followed, "pair") + ", but "
+                                                + Numbers.grouped(followed - priced.size()) + " of them got no price."
+                                        : "",
                                 missing.isEmpty()
                                         ? ""
                                         : "No price arrived for " + names(missing) + "."
