@@ -288,7 +288,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
     private void print(RunReport report, Kept kept, RunResult result, UnaryOperator<Document> remarks) {
-        EventLimit.remedy(result).ifPresent(higher -> report.next(console.call().with(withLimit(higher))));
+        EventLimit.remedy(result).ifPresent(remedy -> report.next(console.call().with(withOverride(remedy))));
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
@@ -308,9 +308,10 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** The arguments of this run with another override of the limit of events. */
-    private ImmutableList<String> withLimit(String override) {
-        List<String> words = Lists.transform(again(), word -> word.startsWith(EventLimit.PATH + "=") ? override : word);
+    /** The arguments of this run with an override, which replaces an earlier override of the same path. */
+    private ImmutableList<String> withOverride(String override) {
+        String prefix = override.substring(0, override.indexOf('=') + 1);
+        List<String> words = Lists.transform(again(), word -> word.startsWith(prefix) ? override : word);
         return words.contains(override) ? ImmutableList.copyOf(words) : again("--set", override);
     }
 

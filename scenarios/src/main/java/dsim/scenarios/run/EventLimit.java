@@ -1,16 +1,22 @@
 package dsim.scenarios.run;
 
+import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.model.PlannedAction;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Stop;
 import dsim.sim.LimitReachedException;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Judges a run that {@code stop.max-events} has cut short. The run fails, because it may be an endless loop. But it has no final state,
@@ -21,9 +27,10 @@ import java.util.Optional;
 public final class EventLimit {
 
     /** The path of the limit in a scenario. */
-    public static final String PATH = "stop.max-events";
+    private static final String PATH = "stop.max-events";
 
     private static final int RAISE = 10;
+    private static final Duration SETTLING = Duration.ofMinutes(1);
 
     private EventLimit() {}
 
@@ -47,11 +54,24 @@ public final class EventLimit {
                 && verdict.judged().isPresent();
     }
 
-    /** The override that raises the limit, if a run has reached it before any check failed. */
+    /** The override that gives a run an end or a higher limit, if the run has reached the limit before any check failed. */
     public static Optional<String> remedy(RunResult result) {
         return FailureStory.firstFailure(result)
                 .filter(EventLimit::isReportedBy)
-                .map(any -> raised(result.scenario().stop()));
+                .map(limit -> endBefore(limit.atNanos(), result.scenario())
+                        .orElseGet(() -> raised(result.scenario().stop())));
+    }
+
+    /** A run without an end that is still busy long after its last planned step will hardly become quiescent under a higher limit. */
+    private static Optional<String> endBefore(long limitNanos, Scenario scenario) {
+        Stream<Duration> starts = scenario.groups().stream()
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of));
+        Duration end = Stream.concat(starts, scenario.workload().stream().map(PlannedAction::at))
+                .reduce(scenario.faults().end(), Comparators::max)
+                .plus(SETTLING);
+        return scenario.stop().at().isEmpty() && end.toNanos() < limitNanos
+                ? Optional.of("stop.at=" + end.toMillis() / 1000 + "s")
+                : Optional.empty();
     }
 
     private static String raised(Stop stop) {
