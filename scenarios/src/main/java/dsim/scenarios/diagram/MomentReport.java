@@ -20,8 +20,10 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.diagram.Moment.Message;
 import dsim.scenarios.diagram.Moment.Node;
+import dsim.scenarios.run.FaultText;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -54,6 +56,7 @@ public final class MomentReport {
     private final List<Message> messages;
     private final boolean showsTables;
     private final String underWay;
+    private final List<String> networkFaults;
     private final ListMultimap<String, String> roles = ArrayListMultimap.create();
 
     /**
@@ -75,9 +78,21 @@ public final class MomentReport {
         this.underWay = "under way"
                 + (selected.isEmpty() ? "" : " from or to " + (nodes.size() == 1 ? nodes.get(0).name : "these nodes"));
         this.showsTables = nodes.size() <= (selected.isEmpty() ? 1 : GROUP_MAX);
+        this.networkFaults = networkFaults(result, moment.nanos);
         RoleChange.spans(result.roles()).stream()
                 .filter(role -> role.fromNanos() <= moment.nanos && moment.nanos < role.toNanos())
                 .forEach(role -> roles.put(role.node().host(), role.state()));
+    }
+
+    /** A sentence for each fault of the network that is active at an instant. The states of the nodes show the other faults. */
+    private static List<String> networkFaults(RunResult result, long nanos) {
+        FaultText text = new FaultText(result.scenario());
+        return FaultPeriod.in(result.ledger()).stream()
+                .filter(fault ->
+                        fault.isInForceAt(nanos) && !fault.line().parts().isEmpty())
+                .map(fault -> "A fault from " + RunReport.time(fault.from()) + " is still active: "
+                        + text.of(fault.entry(), fault.line().parts()) + ".")
+                .toList();
     }
 
     /** A row for each node, for JSON and CSV. */
@@ -108,8 +123,11 @@ public final class MomentReport {
         if (showsTables) {
             nodes.forEach(node -> states.addAll(tables(node)));
         }
-        Answer answer = new Answer(
-                        Answer.of(traffic(), moment.isLive ? UNSEEN : "").sentences(), states.build())
+        ImmutableList<String> sentences = ImmutableList.<String>builder()
+                .addAll(networkFaults)
+                .addAll(Answer.of(traffic(), moment.isLive ? UNSEEN : "").sentences())
+                .build();
+        Answer answer = new Answer(sentences, states.build())
                 .showing(messages(
                         messages.size() > LINES_MAX ? "The oldest messages under way" : "Messages under way",
                         Iterables.limit(messages, LINES_MAX)));

@@ -117,6 +117,8 @@ public final class ChangedScenario {
         if (addsFaults()) {
             if (!varies()) {
                 expanded.refuseCrashesBeforeStart(scenario);
+                faults.forEach(
+                        fault -> FaultPlan.afterLastRequest(scenario, fault).ifPresent(this::warn));
             }
             FaultPlan.redirected(scenario, scenario.faults().entries().size() - faults.size())
                     .ifPresent(this::warn);

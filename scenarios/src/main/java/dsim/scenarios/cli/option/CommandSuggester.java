@@ -39,7 +39,8 @@ final class CommandSuggester {
             return Optional.empty();
         }
         return switch (command.getCommandSpec().qualifiedName()) {
-            case "dsim", "dsim live" -> isScenario() ? replacing(at, at, "run") : Optional.empty();
+            case "dsim" -> word.equals("compare") ? replacing(at, at + 1, "diff") : scenarioToRun();
+            case "dsim live" -> scenarioToRun();
             case "dsim measure" -> valuesToFit().or(this::study);
 
             default -> redirection().or(this::joinedAddress);
@@ -64,6 +65,10 @@ final class CommandSuggester {
         } catch (InvalidPathException e) {
             return false;
         }
+    }
+
+    private Optional<String> scenarioToRun() {
+        return isScenario() ? replacing(at, at, "run") : Optional.empty();
     }
 
     private boolean isScenario() {

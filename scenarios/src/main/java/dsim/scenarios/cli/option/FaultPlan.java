@@ -9,6 +9,7 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
@@ -67,6 +68,21 @@ final class FaultPlan {
             }
         }
         return Optional.empty();
+    }
+
+    /** Says that a fault comes after all reads and writes of the workload. */
+    static Optional<String> afterLastRequest(Scenario scenario, ShortFault fault) {
+        if (scenario.algorithms().stream()
+                .allMatch(algorithm -> algorithm.history().isEmpty())) {
+            return Optional.empty();
+        }
+        return scenario.withDrawnRequests().workload().stream()
+                .map(PlannedAction::at)
+                .max(Comparator.naturalOrder())
+                .filter(last -> last.compareTo(begin(fault)) < 0)
+                .map(last ->
+                        "no request of the workload follows " + fault.option().flag() + " " + fault.text()
+                                + ". To see how the fault affects requests, let it begin before " + text(last));
     }
 
     /** The override that gives a run its usual length after these faults, so that the nodes can notice them and recover. */

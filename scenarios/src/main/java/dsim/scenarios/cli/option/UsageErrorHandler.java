@@ -3,6 +3,8 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.LiveMode;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -30,6 +32,18 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
 
     /** The commands whose subcommands are declared by algorithms. */
     private static final ImmutableSet<String> ALGORITHMS = ImmutableSet.of("measure");
+
+    /** What to write instead of an option that does not exist, in the commands that have another option. */
+    private record Advice(String option, String inCommandsWith, String sentence) {}
+
+    /** Options for which a similar spelling, or a scenario key of the same name, would mislead. */
+    private static final ImmutableList<Advice> ADVICE = ImmutableList.of(
+            new Advice(
+                    "--from",
+                    "--until",
+                    "A run always begins at 0s. To see the state of a saved run at a later time, use 'replay' with --until TIME"),
+            new Advice("--follow", "--node", "Did you mean '--node'?"),
+            new Advice("--heal", "--partition", "To end a fault, give it a duration: --partition NODES@TIME+DURATION"));
 
     private final Console console;
 
@@ -62,6 +76,12 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 .map(Spellings::nameOf)
                 .distinct()
                 .toList();
+        for (Advice advice : ADVICE) {
+            if (unknown.contains(advice.option()) && Spellings.has(command.getCommandSpec(), advice.inCommandsWith())) {
+                return refuse(
+                        command, "unknown option '" + advice.option() + "'. " + advice.sentence(), Optional.empty());
+            }
+        }
         Optional<OptionSuggester> suggester = OptionSuggester.of(console, source, command.getCommandSpec());
         List<String> parameters = suggester
                 .filter(any -> ChangeOptions.areIn(command.getCommandSpec()))
@@ -167,6 +187,25 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 .flatMap(name -> console.algorithms().algorithm(name).orElseThrow().liveModes().stream())
                 .filter(mode -> mode.word().equals(word))
                 .findFirst()
-                .map(mode -> ". Did you mean '" + other + " " + word + "'?");
+                .map(mode ->
+                        ". Did you mean '" + other + " " + word + "'?" + (other.equals("live") ? serverOf(word) : ""));
+    }
+
+    /** A sentence that names the first server with the messages of a live command; empty if there is no such server. */
+    private String serverOf(String word) {
+        List<Algorithm<?, ?, ?>> all = console.algorithms().names().stream()
+                .<Algorithm<?, ?, ?>>map(
+                        name -> console.algorithms().algorithm(name).orElseThrow())
+                .toList();
+        return all.stream()
+                .filter(client ->
+                        client.liveModes().stream().anyMatch(mode -> mode.word().equals(word)))
+                .flatMap(client ->
+                        all.stream().filter(server -> server.messageTypes().equals(client.messageTypes())))
+                .flatMap(server -> server.liveModes().stream())
+                .filter(mode -> mode.command() == LiveMode.Command.SERVE)
+                .findFirst()
+                .map(mode -> " To start its server, use 'serve " + mode.word() + "'.")
+                .orElse("");
     }
 }

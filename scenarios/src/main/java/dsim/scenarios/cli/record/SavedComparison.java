@@ -16,6 +16,7 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.stored.Results;
@@ -32,6 +33,9 @@ import java.util.function.UnaryOperator;
 public final class SavedComparison {
 
     private static final int METRICS_MAX = 3;
+
+    /** Reports and the models of live runs round the end of a run to a millisecond. */
+    private static final long ROUNDING_NANOS = 1_000_000;
 
     private final List<Section> sections = new ArrayList<>();
     private final List<String> sentences = new ArrayList<>();
@@ -118,7 +122,17 @@ public final class SavedComparison {
         ComparedMetrics.of(now, saved, Results.of(now))
                 .leading(METRICS_MAX)
                 .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
+        saved.number(Results.Key.of("virtualNanos")).ifPresent(nanos -> compareLengths((long) nanos));
         sections.add(table.build());
+    }
+
+    /** Many metrics grow with the length of a run, and an added fault lengthens the run. */
+    private void compareLengths(long savedNanos) {
+        String before = RunReport.time(savedNanos);
+        String after = RunReport.time(now.virtualNanos());
+        if (Math.abs(now.virtualNanos() - savedNanos) > ROUNDING_NANOS) {
+            sentences.add("This run lasts " + after + " of virtual time, and the saved run " + before + ".");
+        }
     }
 
     private Document addTo(Document report) {

@@ -39,10 +39,13 @@ public final class ScenarioExport {
     private static String model(Console console, String name, Path file) throws BrokenRecordException, IOException {
         Recording recording = RecordingReplay.header(console, file);
         Optional<LiveModel> model = RecordedMode.of(console, recording)
-                .map(mode -> mode.model()
-                        .orElseThrow(() -> new IllegalArgumentException("dsim has no model of the other programs of '"
-                                + mode.mode().word()
-                                + "', but of those of 'live bully' and 'live arbitrage'")));
+                .map(
+                        mode -> mode.model()
+                                .orElseThrow(
+                                        () -> new IllegalArgumentException(
+                                                "dsim has no model of the programs that '"
+                                                        + mode.mode().word()
+                                                        + "' talks to. It can simulate recordings of 'live bully', 'live arbitrage' and 'live run'")));
         RecordedScenario scenario =
                 new RecordedScenario(recording, LiveReplayRun.scenario(recording, console.algorithms()), model);
         LiveReplayRun replay = RecordingReplay.run(console, file, scenario);

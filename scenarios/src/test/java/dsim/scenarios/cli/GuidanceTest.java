@@ -1,0 +1,81 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.testkit.Shell;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** The hints and remarks that guide a user who experiments with faults and saved runs. */
+class GuidanceTest {
+
+    @TempDir
+    private Path directory;
+
+    private Shell.Said dsim(String command) {
+        return Shell.in(directory).run(command.split(" ", -1));
+    }
+
+    private JsonNode json(String command) {
+        return new ObjectMapper().readTree(dsim(command + " --json").out());
+    }
+
+    private String answer(String command) {
+        return json(command).get("answer").toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "replay saved --node p3 --from 2s, --until TIME",
+        "replay saved --follow p3, --node",
+        "run bully-leader-crash --partition p1@5s --heal 20s, +DURATION",
+        "compare a b, dsim diff a b",
+        "serve cristian, serve clock"
+    })
+    void aGuessedWordLeadsToTheRealWord(String command, String hint) {
+        dsim(command).assertSays(2, hint);
+    }
+
+    @Test
+    void aRunThatNeverBecomesQuiescentIsOfferedAnEnd() {
+        String next =
+                json("run ring-process-five-starts --crash leader@1min --probe-every 1s --set stop.max-events=20000")
+                        .at("/next/0")
+                        .asString();
+
+        assertTrue(next.contains("stop.max-events=20000 ") && next.endsWith("stop.at=120s"), next);
+        dsim(next.replace("dsim ", "")).assertSays(0);
+    }
+
+    @Test
+    void aComparisonShowsDifferentLengths() {
+        dsim("run bully-leader-crash --set stop.at=50s --out saved");
+
+        String longer = answer("run saved --crash p1@30s+5s");
+        assertTrue(longer.contains("85.000") && longer.contains("50.000"), longer);
+        assertFalse(answer("run saved --loss 0%").contains("50.000"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"29s, false", "30s, true", "32s, true", "35s, false"})
+    void aMomentShowsTheActivePartition(String time, boolean isActive) {
+        dsim("run bully-leader-crash --partition p1,p2@30s+5s --out saved");
+
+        assertEquals(isActive, answer("replay saved --until " + time).contains("p1 and p2 | p3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"95s, false", "110s, true"})
+    void warnsOfAFaultAfterTheLastRequest(String time, boolean isTooLate) {
+        assertEquals(
+                isTooLate,
+                dsim("run chord-lab --until 111s --crash n6@" + time).err().contains("before 101s"));
+    }
+}
