@@ -82,7 +82,9 @@ class ScenarioExportIT {
         run.assertSays(0, "registers other1 as 300/3000000", "p1 follows other1", "other1 crashes");
         assertEquals(List.of("other1", "p1"), found("(\\S+) is the new coordinator", run.out()));
         dsim("replay group.rec").assertSays(0, "Leader at the end", "received");
-        dsim("hunt group.rec").assertSays(2, "export group.rec --format scenario");
+        assertEquals(
+                json("run model.yaml").required("digest"), json("run group.rec").required("digest"));
+        dsim("hunt group.rec --seeds 1..10").assertSays(0);
     }
 
     @Test
@@ -116,7 +118,8 @@ class ScenarioExportIT {
         dsim("serve gcd --port 0 --for 50ms --record gcd.rec");
 
         dsim("export gcd.rec --format scenario").assertSays(2, "no model", "'gcd'");
-        dsim("export bully-leader-crash --format scenario").assertSays(2, "not a record");
+        dsim("export bully-leader-crash --format scenario --out mine.yaml").assertSays(0);
+        dsim("export mine.yaml --format scenario").assertSays(2, "not a record");
     }
 
     /** The feed is a bare socket. */

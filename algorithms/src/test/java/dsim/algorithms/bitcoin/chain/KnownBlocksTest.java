@@ -14,7 +14,7 @@ class KnownBlocksTest {
         for (int height = 1; height < ClientConfig.HEIGHTS; height++) {
             Range<Integer> received = Range.closed(height, (height + 1999) / 2000 * 2000);
 
-            assertTrue(KnownBlocks.HASHES.keySet().stream().anyMatch(received::contains), received::toString);
+            assertTrue(KnownBlocks.HASHES.keySet().stream().anyMatch(received), received::toString);
         }
     }
 }
