@@ -137,7 +137,7 @@ final class GraphArgument {
         return "dsim has read " + sample.summary() + "."
                 + (sample.isGraph()
                         ? ""
-                        : " It takes each number for the degree of one peer. If the rows are links, give --edges --column A,B.");
+                        : " It takes these values for degrees. If the rows are links, give --edges --column A,B.");
     }
 
     private boolean isDataFile(Console console, String given) {
