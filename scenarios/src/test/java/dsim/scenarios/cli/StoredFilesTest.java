@@ -47,6 +47,7 @@ class StoredFilesTest {
     private static final String TENTH = "0.9.0";
     private static final String ELEVENTH = "0.10.0";
     private static final String TWELFTH = "0.11.0";
+    private static final String THIRTEENTH = "0.12.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -57,8 +58,20 @@ class StoredFilesTest {
     @BeforeEach
     void copyTheFiles() throws IOException {
         shell = Shell.in(directory);
-        for (String release :
-                List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH)) {
+        for (String release : List.of(
+                FIRST,
+                SECOND,
+                THIRD,
+                FOURTH,
+                FIFTH,
+                SIXTH,
+                SEVENTH,
+                EIGHTH,
+                NINTH,
+                TENTH,
+                ELEVENTH,
+                TWELFTH,
+                THIRTEENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -178,13 +191,28 @@ class StoredFilesTest {
         shell.run("replay", TWELFTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "three",
+                "arbitrage-slow-line",
+                "cristian-ntp",
+                "chord-larger",
+                "ring-restart",
+                "changed-record",
+                "recorded-market"
+            })
+    void ofTheThirteenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", THIRTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
     @Test
     void nameTheCorrectionOfAnswersThatWereDecodedAsRequests() {
         shell.run("replay", ELEVENTH + "/cristian-lab").assertSays(ExitCode.DIVERGED, "dsim, revision 18");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -194,7 +222,7 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH})
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
