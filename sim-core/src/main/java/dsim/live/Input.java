@@ -2,10 +2,8 @@ package dsim.live;
 
 import dsim.actor.Address;
 import dsim.actor.ByteString;
-import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
-import java.util.Optional;
 
 /** An input of a node. Each node numbers its connections from 1, in the order in which they were opened or accepted. */
 public sealed interface Input {
@@ -37,13 +35,7 @@ public sealed interface Input {
     record Stored(ByteString message) implements Input {}
 
     /** A connection has ended, or could not be opened. */
-    record Ended(int connection, DisconnectReason reason, Optional<DisconnectCause> cause) implements Input {
-
-        /** An end that its reason describes fully. */
-        public Ended(int connection, DisconnectReason reason) {
-            this(connection, reason, Optional.empty());
-        }
-    }
+    record Ended(int connection, DisconnectReason reason) implements Input {}
 
     /** A datagram is received. */
     record Packet(Address from, ByteString bytes) implements Input {}

@@ -6,14 +6,12 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
-import dsim.actor.DisconnectCause;
 import dsim.live.Input;
 import dsim.live.Step;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,8 +43,7 @@ import java.util.Optional;
  *   <li>{@code message}: A message arrives. The field {@code hex} contains the encoded message. Fields: {@code connection}, {@code hex}.
  *   <li>{@code dropped}: Bytes arrive that do not form a valid message. Fields: {@code connection}, {@code what}, {@code size},
  *       {@code why}.
- *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}, and for a {@link DisconnectCause} also {@code cause}
- *       and {@code detail}, and perhaps {@code retryAfter} in seconds.
+ *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}.
  *   <li>{@code packet}: A datagram arrives. Fields: {@code peer}, {@code hex}.
  *   <li>{@code unsent}: A datagram could not be sent. Fields: {@code peer}, {@code why}.
  *   <li>{@code timer}: A timer fires. Timers are numbered in the order in which the node sets them. Fields: {@code number}.
@@ -66,9 +63,6 @@ final class StepJson {
     private static final String INPUT = "input";
     private static final String CLOCK = "clock";
     private static final String DOES = "does";
-    private static final String CAUSE = "cause";
-    private static final String DETAIL = "detail";
-    private static final String RETRY_AFTER = "retryAfter";
     private static final ImmutableMap<String, Class<?>> INPUTS =
             Maps.uniqueIndex(Arrays.asList(Input.class.getPermittedSubclasses()), StepJson::name);
 
@@ -93,30 +87,20 @@ final class StepJson {
         object.put(INPUT, name(step.input().getClass()));
         try {
             for (RecordComponent component : step.input().getClass().getRecordComponents()) {
-                put(object, name(component), component.getAccessor().invoke(step.input()));
+                Object value = component.getAccessor().invoke(step.input());
+                object.put(
+                        name(component),
+                        value instanceof ByteString bytes
+                                ? bytes.toHex()
+                                : value instanceof Enum<?> reason
+                                        ? reason.name()
+                                        : value instanceof Number ? value : value.toString());
             }
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }
         step.clock().ifPresent(clock -> object.put(CLOCK, clock.toString()));
         return object.put(DOES, step.effects()).buildOrThrow();
-    }
-
-    private static void put(ImmutableMap.Builder<String, Object> object, String name, Object value) {
-        if (value instanceof Optional<?> optional) {
-            optional.ifPresent(present -> put(object, name, present));
-        } else if (value instanceof DisconnectCause cause) {
-            object.put(CAUSE, cause.kind().name()).put(DETAIL, cause.detail());
-            if (!cause.retryAfter().isZero()) {
-                object.put(RETRY_AFTER, cause.retryAfter().toSeconds());
-            }
-        } else if (value instanceof ByteString bytes) {
-            object.put(name, bytes.toHex());
-        } else if (value instanceof Enum<?> constant) {
-            object.put(name, constant.name());
-        } else {
-            object.put(name, value instanceof Number ? value : value.toString());
-        }
     }
 
     static Step read(Map<?, ?> object) throws BrokenRecordException {
@@ -136,28 +120,13 @@ final class StepJson {
         }
         List<Object> values = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
-            values.add(
-                    name(component).equals(CAUSE)
-                            ? cause(object)
-                            : value(object, name(component), component.getType()));
+            values.add(value(object, name(component), component.getType()));
         }
-        Class<?>[] types = Arrays.stream(type.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
         try {
-            return (Input) type.getConstructor(types).newInstance(values.toArray());
+            return (Input) type.getConstructors()[0].newInstance(values.toArray());
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }
-    }
-
-    private static Optional<DisconnectCause> cause(Map<?, ?> object) throws BrokenRecordException {
-        if (!object.containsKey(CAUSE)) {
-            return Optional.empty();
-        }
-        DisconnectCause.Kind kind = (DisconnectCause.Kind) value(object, CAUSE, DisconnectCause.Kind.class);
-        long seconds = object.containsKey(RETRY_AFTER) ? JsonReader.number(object, RETRY_AFTER, Integer.MAX_VALUE) : 0;
-        return Optional.of(new DisconnectCause(kind, JsonReader.text(object, DETAIL), Duration.ofSeconds(seconds)));
     }
 
     private static Object value(Map<?, ?> object, String name, Class<?> type) throws BrokenRecordException {

@@ -99,12 +99,16 @@ class RecordsAfterUpgradeTest {
 
     private String scenario(StoredRecord stored) {
         String name = String.valueOf(stored.fields().get("scenario"));
-        return Files.exists(directory.resolve(name + ".yaml")) ? name + ".yaml" : name;
+        return Stream.of(name + ".yaml", name + ".rec")
+                .filter(file -> Files.exists(directory.resolve(file)))
+                .findFirst()
+                .orElse(name);
     }
 
     /** Copies a record into the folder "saved", and the inputs of its command beside that folder. */
     private StoredRecord copy(Path record) throws IOException, BrokenRecordException {
         Files.copy(RELEASES.resolve("f74f4d45/files/three.yaml"), directory.resolve("three.yaml"));
+        Files.copy(RELEASES.resolve("0.12.0/recordings/live-arbitrage-kraken.rec"), directory.resolve("arbitrage.rec"));
         try (DirectoryStream<Path> inputs =
                 Files.newDirectoryStream(RELEASES.resolve(record).getParent(), "*.{yaml,py,java,csv}")) {
             for (Path input : inputs) {
