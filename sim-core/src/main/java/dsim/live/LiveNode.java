@@ -146,7 +146,8 @@ final class LiveNode implements Context<Object, Object> {
         log.begin(at);
         clock = null;
         work.run();
-        log.end(input, Optional.ofNullable(clock));
+        log.end(input, Optional.ofNullable(clock), disconnectCause);
+        disconnectCause = Optional.empty();
     }
 
     void start(long at) {
@@ -229,7 +230,7 @@ final class LiveNode implements Context<Object, Object> {
         clock = null;
         Connection connection = connections.accept(peer, outbound);
         transport.onAccept().ifPresent(message -> onMessage(connection.peer, message));
-        log.end(() -> new Input.Accepted(connection.number, peer), Optional.ofNullable(clock));
+        log.end(() -> new Input.Accepted(connection.number, peer), Optional.ofNullable(clock), Optional.empty());
         return connection;
     }
 
@@ -294,9 +295,8 @@ final class LiveNode implements Context<Object, Object> {
                     }
                     disconnectCause = cause;
                     connections.end(connection, reason);
-                    disconnectCause = Optional.empty();
                 },
-                () -> new Input.Ended(connection.number, reason, cause));
+                () -> new Input.Ended(connection.number, reason));
     }
 
     void receiveDatagram(long at, Address from, ByteBuffer datagram) {

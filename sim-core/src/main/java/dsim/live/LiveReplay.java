@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.codec.Transport;
 import dsim.live.control.Script;
 import dsim.random.Seed;
@@ -78,6 +79,11 @@ public final class LiveReplay implements DeprecatedReplayMethods {
      * @throws IllegalArgumentException if the step cannot follow the steps before it
      */
     public Step replay(Step recorded) {
+        return replayWithCause(recorded, Optional.empty());
+    }
+
+    /** Internal: replays a step with the cause that {@link StepSink#onEnded} has received, if any. */
+    public Step replayWithCause(Step recorded, Optional<DisconnectCause> cause) {
         LiveNode node = requirePresent(nodes.get(recorded.node()), "unknown node '" + recorded.node() + "'");
         require(recorded.atNanos() >= now, "its time, " + recorded.atNanos() + " ns, is before the previous step");
         now = recorded.atNanos();
@@ -87,7 +93,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
             if (recorded.input() instanceof Input.Planned planned) {
                 carryOut(node, planned);
             } else {
-                apply(node, recorded.input());
+                apply(node, recorded.input(), cause);
             }
         } catch (LiveTrace.SinkFailure failure) {
             Throwables.throwIfUnchecked(failure.thrown);
@@ -114,7 +120,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         node.carryOut(now, step);
     }
 
-    private void apply(LiveNode node, Input input) {
+    private void apply(LiveNode node, Input input, Optional<DisconnectCause> cause) {
         boolean isStart = input instanceof Input.Start;
         require(!node.isDown() && !node.isCrashed(), "its node is down");
         require(isStart != node.isUp(), isStart ? "its node is already up" : "its node has not started");
@@ -136,7 +142,7 @@ public final class LiveReplay implements DeprecatedReplayMethods {
         } else if (input instanceof Input.Stored stored) {
             node.receiveStored(now, stored.message());
         } else if (input instanceof Input.Ended ended) {
-            node.end(now, connection(node, ended.connection()), ended.reason(), ended.cause());
+            node.end(now, connection(node, ended.connection()), ended.reason(), cause);
         } else if (input instanceof Input.Packet packet) {
             node.receiveDatagram(
                     now, packet.from(), ByteBuffer.wrap(packet.bytes().toByteArray()));

@@ -48,12 +48,17 @@ final class StepLog {
      * Ends the step, and records it.
      *
      * @param clock the wall clock time that the actor has read, if it has
+     * @param cause the cause for which a connection has ended in this step
      */
-    void end(Supplier<Input> input, Optional<Instant> clock) {
+    void end(Supplier<Input> input, Optional<Instant> clock, Optional<DisconnectCause> cause) {
         if (recorder.isPresent()) {
             Step step = new Step(name, now, input.get(), clock, ImmutableList.copyOf(effects));
             effects.clear();
-            recorder.get().on(step);
+            if (cause.isPresent()) {
+                recorder.get().onEnded(step, cause.get());
+            } else {
+                recorder.get().on(step);
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.live.Input;
 import dsim.live.LiveReplay;
 import dsim.live.LiveSummary;
@@ -160,7 +161,8 @@ public record LiveReplayRun(
                     end = line;
                 } else {
                     clock.replay(line.get());
-                    compare(StepJson.read(current.apply(line.get())));
+                    Map<?, ?> step = current.apply(line.get());
+                    compare(StepJson.read(step), StepJson.cause(step));
                 }
                 line = lines.next();
             }
@@ -171,13 +173,13 @@ public record LiveReplayRun(
             return result();
         }
 
-        private void compare(Step recorded) throws BrokenRecordException {
+        private void compare(Step recorded, Optional<DisconnectCause> cause) throws BrokenRecordException {
             steps++;
             lastAt = Math.max(lastAt, recorded.atNanos());
             recorded.effects().forEach(effect -> recordedEffects.add(kind(effect)));
             Step again;
             try {
-                again = replay.replay(recorded);
+                again = replay.replayWithCause(recorded, cause);
             } catch (IllegalArgumentException e) {
                 if (difference.isEmpty()) {
                     throw new BrokenRecordException("line " + lines.number() + ": impossible step: " + e.getMessage());

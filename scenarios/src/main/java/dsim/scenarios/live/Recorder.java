@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.actor.DisconnectCause;
 import dsim.document.Numbers;
 import dsim.live.Step;
 import dsim.live.StepSink;
@@ -76,11 +77,20 @@ public final class Recorder implements StepSink, Closeable {
 
     @Override
     public void on(Step step) {
+        writeStep(StepJson.of(step));
+    }
+
+    @Override
+    public void onEnded(Step step, DisconnectCause cause) {
+        writeStep(StepJson.of(step, cause));
+    }
+
+    private void writeStep(ImmutableMap<String, Object> step) {
         ImmutableMap<String, Object> readings =
                 clock.map(ObserverClock::takeReadings).orElse(ImmutableMap.of());
         if (stopped.isEmpty()) {
             write(JsonPrinter.line(ImmutableMap.<String, Object>builder()
-                    .putAll(StepJson.of(step))
+                    .putAll(step)
                     .putAll(readings)
                     .buildOrThrow()));
             steps += stopped.isEmpty() ? 1 : 0;

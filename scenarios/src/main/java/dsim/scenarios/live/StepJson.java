@@ -6,12 +6,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
+import dsim.actor.DisconnectCause;
 import dsim.live.Input;
 import dsim.live.Step;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import java.lang.reflect.RecordComponent;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,7 +45,8 @@ import java.util.Optional;
  *   <li>{@code message}: A message arrives. The field {@code hex} contains the encoded message. Fields: {@code connection}, {@code hex}.
  *   <li>{@code dropped}: Bytes arrive that do not form a valid message. Fields: {@code connection}, {@code what}, {@code size},
  *       {@code why}.
- *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}.
+ *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}, and for a {@link DisconnectCause} also {@code cause}
+ *       and {@code detail}, and perhaps {@code retryAfter} in seconds.
  *   <li>{@code packet}: A datagram arrives. Fields: {@code peer}, {@code hex}.
  *   <li>{@code unsent}: A datagram could not be sent. Fields: {@code peer}, {@code why}.
  *   <li>{@code timer}: A timer fires. Timers are numbered in the order in which the node sets them. Fields: {@code number}.
@@ -63,6 +66,9 @@ final class StepJson {
     private static final String INPUT = "input";
     private static final String CLOCK = "clock";
     private static final String DOES = "does";
+    private static final String CAUSE = "cause";
+    private static final String DETAIL = "detail";
+    private static final String RETRY_AFTER = "retryAfter";
     private static final ImmutableMap<String, Class<?>> INPUTS =
             Maps.uniqueIndex(Arrays.asList(Input.class.getPermittedSubclasses()), StepJson::name);
 
@@ -101,6 +107,24 @@ final class StepJson {
         }
         step.clock().ifPresent(clock -> object.put(CLOCK, clock.toString()));
         return object.put(DOES, step.effects()).buildOrThrow();
+    }
+
+    static ImmutableMap<String, Object> of(Step step, DisconnectCause cause) {
+        ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
+        object.putAll(of(step)).put(CAUSE, cause.kind().name()).put(DETAIL, cause.detail());
+        if (!cause.retryAfter().isZero()) {
+            object.put(RETRY_AFTER, cause.retryAfter().toSeconds());
+        }
+        return object.buildOrThrow();
+    }
+
+    static Optional<DisconnectCause> cause(Map<?, ?> object) throws BrokenRecordException {
+        if (!object.containsKey(CAUSE)) {
+            return Optional.empty();
+        }
+        DisconnectCause.Kind kind = (DisconnectCause.Kind) value(object, CAUSE, DisconnectCause.Kind.class);
+        long seconds = object.containsKey(RETRY_AFTER) ? JsonReader.number(object, RETRY_AFTER, Integer.MAX_VALUE) : 0;
+        return Optional.of(new DisconnectCause(kind, JsonReader.text(object, DETAIL), Duration.ofSeconds(seconds)));
     }
 
     static Step read(Map<?, ?> object) throws BrokenRecordException {

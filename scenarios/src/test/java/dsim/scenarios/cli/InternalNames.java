@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.TypeVariable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,8 +37,11 @@ final class InternalNames {
         if (!(member instanceof Method method)) {
             return false;
         }
-        List<String> parameters = Stream.of(method.getParameterTypes())
-                .map(type -> "[^,]*\\b" + type.getSimpleName().replace("[]", "") + "\\b(<.*>)?[^,]*")
+        List<String> parameters = Stream.of(method.getParameters())
+                .map(each -> each.getParameterizedType() instanceof TypeVariable<?> variable
+                        ? variable.getName()
+                        : each.getType().getSimpleName())
+                .map(type -> "[^,]*\\b" + type.replace("[]", "") + "\\b(<.*>)?[^,]*")
                 .toList();
         return contain(method.getReturnType())
                 || declares(

@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.List;
@@ -46,6 +47,13 @@ final class Signatures {
                                     Modifier.isAbstract(method.getModifiers()) && method.getDefaultValue() == null)
                             .map(Method::getName)
                             .sorted()
+                            .toList());
+        }
+        if (type.isRecord()) {
+            // One entry, since a further component breaks the record patterns of users.
+            entries.add("is matched with "
+                    + Stream.of(type.getRecordComponents())
+                            .map(RecordComponent::getName)
                             .toList());
         }
         return entries.build();
