@@ -59,18 +59,18 @@ public record DisconnectCause(Kind kind, String detail, Duration retryAfter) {
             this.advice = advice;
         }
 
-        /** What has happened, as a clause. */
+        /** The failure, as a clause. */
         public String description() {
             return description;
         }
 
-        /** What the user can do, without the last full stop. */
+        /** The advice for the user, without the last full stop. */
         public String advice() {
             return advice;
         }
     }
 
-    /** What has happened, as a clause with the detail. */
+    /** The failure, as a clause with the detail. */
     public String description() {
         return detail.isEmpty() ? kind.description : kind.description + " (" + detail + ")";
     }

@@ -18,7 +18,7 @@ public record Fee(double share) implements Unhashed {
         return share == 0 ? amount : amount.multiply(BigDecimal.ONE.subtract(BigDecimal.valueOf(share)));
     }
 
-    /** What the fee adds to the weight −ln(rate) of an exchange. */
+    /** The amount that the fee adds to the weight −ln(rate) of an exchange. */
     double cost() {
         return -StrictMath.log1p(-share);
     }

@@ -51,7 +51,7 @@ final class MarketHistory {
                 .forEach(update -> finds.add(new Find(update.cycle(), prices.row())));
     }
 
-    /** What the detector would have found on a line without delays and gaps. */
+    /** The cycles that the detector would have found on a line without delays and gaps. */
     List<Find> finds() {
         return finds;
     }

@@ -40,7 +40,7 @@ public final class Moment implements TraceSink {
         @Nullable
         Message lastReceived;
 
-        /** What the node has last reported, if it runs a program. */
+        /** The node's last reports, if it runs a program. */
         String lastReport = "";
 
         Node(String name, String group) {

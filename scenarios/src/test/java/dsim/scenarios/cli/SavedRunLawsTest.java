@@ -70,7 +70,7 @@ class SavedRunLawsTest {
         assertStateOfPage(scenario);
     }
 
-    /** The instant is that of the middle message, so that something is under way. */
+    /** The replay stops when the middle message is sent, so that something is under way. */
     private void assertStateOfPage(String name) {
         Scenario scenario = new ScenarioSource(Shell.in(directory).console())
                 .read(name, Overrides.none().withSeed("11").withSet("network.latency=3ms..9ms"))

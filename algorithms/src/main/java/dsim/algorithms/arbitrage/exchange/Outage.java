@@ -11,7 +11,7 @@ public sealed interface Outage {
     /** The reason as a clause. */
     String description();
 
-    /** What the user can do, as sentences without the last full stop. */
+    /** The advice for the user, as sentences without the last full stop. */
     default String advice() {
         return "Try again later";
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What one detector has heard of an exchange: pairs, updates, gaps and delays. */
+/** The pairs and updates that one detector has heard from an exchange, with their gaps and delays. */
 public final class Reception implements TraceSink {
 
     private static final int GAPS_LISTED_MAX = 1000;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Options of {@code live bitcoin}: which block, where it comes from, and how to tamper with it. */
 public record BlockOptions(
         @Param(
-                value = "full nodes to try, in this order (default: public nodes; default port: that of the network)",
+                value = "full nodes to try, in this order (default: public nodes; default port: the network's port)",
                 position = 1,
                 label = "HOST:PORT")
         Optional<ImmutableList<String>> peers,

@@ -45,7 +45,7 @@ final class Misunderstandings implements TraceSink {
     private final NetworkAdvice network = new NetworkAdvice();
     private final FirstRequests requests;
 
-    /** What each report was about. A program that calls again has another port, but needs no second report. */
+    /** The subjects of the earlier reports. A program that calls again has another port, but needs no second report. */
     private final Set<List<Object>> reported = new HashSet<>();
 
     private Optional<Conversation> unreadable = Optional.empty();

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Parses values of options in the syntax of scenarios. */
 public final class OptionValues {
 
-    /** What reports and records show for an override without a value. */
+    /** The string that reports and records show for an override without a value. */
     public static final String REMOVED = "removed";
 
     private OptionValues() {}

@@ -25,7 +25,7 @@ final class ParameterOptions {
     /** Marks the options that {@link #declare} has added. */
     private static final String KEY = "parameter";
 
-    /** What some algorithms call the two transports. */
+    /** The names that some algorithms use for the two transports. */
     private static final ImmutableMap<String, String> TRANSPORTS = ImmutableMap.of("tcp", "stream", "udp", "datagram");
 
     /** One option, with its path in each group. Only a sweep has several values. */

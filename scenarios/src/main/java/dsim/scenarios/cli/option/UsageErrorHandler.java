@@ -33,7 +33,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
     /** The commands whose subcommands are declared by algorithms. */
     private static final ImmutableSet<String> ALGORITHMS = ImmutableSet.of("measure");
 
-    /** What to write instead of an option that does not exist, in the commands that have another option. */
+    /** The replacement for an option that does not exist, in the commands that have another option. */
     private record Advice(String option, String inCommandsWith, String sentence) {}
 
     /** Options for which a similar spelling, or a scenario key of the same name, would mislead. */
