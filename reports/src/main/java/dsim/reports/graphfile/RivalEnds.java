@@ -84,7 +84,13 @@ final class RivalEnds {
         if (rival.isPresent() && (hasAttribute(assumed) || hasKey(assumed) && !mayBeWeightedTree)) {
             throw refusal(rival.get(), assumed);
         }
-        return rival.map(this::warning);
+        return rival.or(() -> afterIds(assumed)).map(this::warning);
+    }
+
+    /** If the first column may number the edges, the next two columns could be the ends, whatever their values are. */
+    private Optional<EndColumns> afterIds(EndColumns assumed) {
+        return Optional.of(new EndColumns(assumed.target(), assumed.target() + 1))
+                .filter(pair -> isId(assumed.source()) && !repeats(assumed.source()) && !hasAttribute(pair));
     }
 
     private String warning(EndColumns rival) {

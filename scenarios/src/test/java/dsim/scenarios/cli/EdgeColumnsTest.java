@@ -76,6 +76,8 @@ class EdgeColumnsTest {
             delimiter = '|',
             value = {
                 "'' | N V | ' W' | true",
+                "id,left,right | N,U | ,900V | true",
+                "id,boss,weight | N,V | ,W | false",
                 "employee,boss,weight | N,V | ,W | false",
                 "new,old,start,end | N,V | ,T,T | false",
                 "'' | U 900V | ' W' | true",
