@@ -1,11 +1,13 @@
 package dsim.scenarios.cli;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
+import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.cli.roster.ClassList;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -35,7 +37,14 @@ final class StudentFolders {
     private final StudentGroups groups;
 
     StudentFolders(Console console, String file, Overrides overrides, ClassList list, Optional<Path> reference) {
-        if (!Files.isRegularFile(console.directory().resolve(file))) {
+        if (SavedRuns.sourceForReading(console).saved(file).isPresent()) {
+            throw new UsageException(
+                    "'" + file + "' is a saved run, which does not show which programs are the student's."
+                            + " Write its scenario to a file, remove 'folder' from the student's groups, and grade with that file:",
+                    ImmutableList.of(console.call()
+                            .with(ImmutableList.of("export", file, "--format", "scenario", "--out", "assignment.yaml"))
+                            .toString()));
+        } else if (!Files.isRegularFile(console.directory().resolve(file))) {
             throw new UsageException(
                     "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");
         }
