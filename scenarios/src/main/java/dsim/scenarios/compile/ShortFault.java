@@ -27,7 +27,7 @@ public record ShortFault(ShortOption option, List<String> nodes, String at, Opti
     }
 
     /** The short form of an entry of {@code faults}; empty if no option stands for exactly this entry. */
-    static Optional<ShortFault> of(Tree entry) {
+    public static Optional<ShortFault> of(Tree entry) {
         if (!(entry instanceof Tree.Mapping fault)) {
             return Optional.empty();
         }

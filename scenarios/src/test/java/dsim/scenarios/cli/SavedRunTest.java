@@ -70,6 +70,36 @@ class SavedRunTest {
         assertEquals(before, Files.readString(directory.resolve("saved/run.json")));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "bully-leader-crash, --crash p1@30s+2s, --crash p2@40s",
+        "bully-leader-crash, --crash p1@40s+2s, --crash p2@30s",
+        "bully-leader-crash, --set stop.at=60s, --crash p2@30s",
+        "bully-leader-crash, --set stop.at=60s --crash p1@40s, --crash p2@50s",
+        "gcd-birthday-election, --partition student1@20s, --crash student2@25s",
+        "gcd-birthday-election, --crash student2@25s, --partition student1@20s",
+    })
+    void aFurtherFaultGivesTheRunOfTheWholeCommand(String scenario, String first, String further) {
+        dsim("run " + scenario + " " + first + " --out saved");
+
+        JsonNode whole = json("run " + scenario + " " + first + " " + further);
+        JsonNode changed = json("run saved " + further);
+
+        assertEquals(whole.required("overrides"), changed.get("overrides"));
+        assertEquals(whole.get("digest"), changed.get("digest"));
+    }
+
+    @Test
+    void gradeLeadsToTheFileOfASavedRun() {
+        String saved = digest(RUN + " --out saved");
+        String export = "export saved --format scenario --out assignment.yaml";
+
+        dsim("grade saved .").assertSays(ExitCode.USAGE, export);
+        dsim(export).assertSays(ExitCode.OK);
+
+        assertEquals(saved, digest("run assignment.yaml"));
+    }
+
     @Test
     void defaultsFollowAChange() {
         dsim("run bully-leader-crash --set network={} --out saved");

@@ -75,9 +75,23 @@ final class ExpandedOptions {
             refuseContradiction(expansion, scenario);
             expansions.add(expansion);
         }
-        if (!changeTheEnd(set)) {
-            laterStop = FaultPlan.laterStop(scenario, faults);
+        List<String> saved =
+                source.saved(nameOrFile).map(SavedScenario::settings).orElse(ImmutableList.of());
+        // The user's own settings come before the added faults, and the end that dsim has moved comes after them.
+        List<String> beforeFaults =
+                saved.stream().takeWhile(each -> !each.startsWith("faults[")).toList();
+        if (!changeTheEnd(set) && !changeTheEnd(beforeFaults)) {
+            laterStop = FaultPlan.laterStop(scenario, faults, changeTheEnd(saved) ? faultsOf(saved) : List.of());
         }
+    }
+
+    /** The faults that the settings of a saved run have added. */
+    private List<ShortFault> faultsOf(List<String> saved) {
+        List<String> paths = Lists.transform(saved, ExpandedOptions::pathOf);
+        return merged(List.of()).mappingsIn("faults").entrySet().stream()
+                .filter(fault -> paths.contains(ShortOption.CRASH.path(fault.getKey())))
+                .flatMap(fault -> ShortFault.of(fault.getValue()).stream())
+                .toList();
     }
 
     static boolean changeTheEnd(List<String> settings) {

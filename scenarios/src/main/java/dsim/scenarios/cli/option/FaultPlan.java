@@ -85,8 +85,12 @@ final class FaultPlan {
                                 + ". To see how the fault affects requests, let it begin before " + text(last));
     }
 
-    /** The override that gives a run its usual length after these faults, so that the nodes can notice them and recover. */
-    static Optional<String> laterStop(Tree.Mapping scenario, List<ShortFault> faults) {
+    /**
+     * The override that gives a run its usual length after these faults, so that the nodes can notice them and recover.
+     *
+     * @param earlier the faults for which the scenario's end has been moved already
+     */
+    static Optional<String> laterStop(Tree.Mapping scenario, List<ShortFault> faults, List<ShortFault> earlier) {
         if (faults.isEmpty()
                 || !(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)
                 || stop.value("when").isPresent()) {
@@ -96,7 +100,8 @@ final class FaultPlan {
                 .filter(each -> stop.value(each).isPresent())
                 .findFirst()
                 .orElse("at-least");
-        Duration over = faults.stream().map(FaultPlan::end).reduce(Duration.ZERO, Comparators::max);
+        Duration moved = lastEnd(earlier);
+        Duration over = Comparators.max(moved, lastEnd(faults));
         try {
             List<Duration> ends = Splitter.on("..")
                     .trimResults()
@@ -109,7 +114,7 @@ final class FaultPlan {
                                     && fault.lasting().isEmpty());
             Duration least = awaitsMessage ? LASTING_PARTITION_MIN : Duration.ZERO;
             return Optional.of(ends.stream()
-                    .map(end -> text(over.plus(Comparators.max(end, least))))
+                    .map(end -> text(over.plus(Comparators.max(end.minus(moved), least))))
                     .collect(Collectors.joining("..", "stop." + key + "=", "")));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
@@ -148,6 +153,10 @@ final class FaultPlan {
 
     static Duration end(ShortFault fault) {
         return begin(fault).plus(ValueTypes.DURATION.parse(fault.lasting().orElse("0s")));
+    }
+
+    private static Duration lastEnd(List<ShortFault> faults) {
+        return faults.stream().map(FaultPlan::end).reduce(Duration.ZERO, Comparators::max);
     }
 
     static String text(Duration time) {
