@@ -153,6 +153,7 @@ final class RunCommand implements Callable<Integer> {
         ParseResult reading = changed.get().valid(overrides);
         Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
         end.ifPresent(changed.get()::warnOfFaultsAfter);
+        end.ifPresent(at -> changed.get().warnOfPostponed(at, overrides, reading.orThrow()));
         Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);

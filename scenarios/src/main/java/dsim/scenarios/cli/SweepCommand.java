@@ -157,6 +157,7 @@ final class SweepCommand implements Callable<Integer> {
         end.ifPresent(changed.get()::warnOfFaultsAfter);
         for (ImmutableMap<String, String> values : grid) {
             ParseResult reading = changed.get().valid(overrides(values));
+            end.ifPresent(at -> changed.get().warnOfPostponed(at, overrides(values), reading.orThrow()));
             Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
             untested = untested.and(PlanAlone.untestedIn(reading));
 

@@ -14,22 +14,26 @@ import java.util.Optional;
 final class RoundTrips {
 
     /** The round trip that the times in a scenario already allow for. */
-    static final Duration USUAL = Duration.ofMillis(100);
+    private static final Duration ALLOWED = Duration.ofSeconds(2);
+
+    /** Even on a fast network, a round trip gets this time, because real sockets need some time too. */
+    static final Duration SHORTEST = Duration.ofMillis(100);
 
     static final Parameter<Optional<Integer>> KEY = Parameter.of(
             "round-trips",
             ValueTypes.maybe(ValueTypes.count(0, 10_000)),
-            "how many round trips of 100ms this time allows for; on a slower network, it is postponed by the difference");
+            "how many round trips of 2s this time allows for; on a slower network, it is postponed by the difference");
 
     private RoundTrips() {}
 
-    /** How much longer than usual a number of round trips take. */
+    /** How much longer than allowed a number of round trips take. */
     static Duration delay(Optional<Integer> count, Duration roundTrip) {
-        return Duration.ofNanos(count.orElse(0) * roundTrip.minus(USUAL).toNanos());
+        return Duration.ofNanos(
+                count.orElse(0) * Math.max(0, roundTrip.minus(ALLOWED).toNanos()));
     }
 
     /**
-     * The longest round trip of a network, but at least {@link #USUAL}. Most latencies have no upper bound, so this method takes the
+     * The longest round trip of a network, but at least {@link #SHORTEST}. Most latencies have no upper bound, so this method takes the
      * longest of 255 evenly spaced draws.
      */
     static Duration longest(NetworkPlan network) {
@@ -41,6 +45,6 @@ final class RoundTrips {
                 nanos = Math.max(nanos, link.latency().nanos(draw << 56));
             }
         }
-        return Comparators.max(USUAL, Duration.ofNanos(2 * nanos));
+        return Comparators.max(SHORTEST, Duration.ofNanos(2 * nanos));
     }
 }

@@ -135,6 +135,12 @@ public final class ChangedScenario {
                         + fault.option().flag() + " " + fault.text()));
     }
 
+    /** Warns if the time at which an option stops the run cuts off what the changed scenario has postponed. */
+    public void warnOfPostponed(Duration end, Overrides overrides, Scenario scenario) {
+        FaultPlan.postponedBeyond(end, source.merged(nameOrFile, overrides), scenario)
+                .ifPresent(this::warn);
+    }
+
     private void warn(String warning) {
         if (warnings.add(warning)) {
             console.report(warning);

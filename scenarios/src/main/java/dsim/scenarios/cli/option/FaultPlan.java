@@ -9,6 +9,7 @@ import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.compile.WrittenTimes;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
@@ -17,6 +18,7 @@ import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +121,23 @@ final class FaultPlan {
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
         }
+    }
+
+    /** Says that an end cuts off a fault or a request only because it was postponed. */
+    static Optional<String> postponedBeyond(Duration end, Tree.Mapping written, Scenario scenario) {
+        long meantToBeLater = Stream.concat(WrittenTimes.ofFaults(written), WrittenTimes.ofRequests(written))
+                .filter(at -> at.compareTo(end) > 0)
+                .count();
+        List<Duration> later = Stream.concat(
+                        scenario.faults().entries().stream().map(FaultSchedule.Entry::at),
+                        scenario.workload().stream().map(PlannedAction::at))
+                .filter(at -> at.compareTo(end) > 0)
+                .toList();
+        return later.size() <= meantToBeLater
+                ? Optional.empty()
+                : Optional.of("the run ends at " + text(end)
+                        + ", but its faults or requests wait for the larger group or the slower network until "
+                        + text(Collections.max(later)) + ". Choose a later end");
     }
 
     /** A time for an example: 5 s after the last node has started, or earlier in a short run. */
