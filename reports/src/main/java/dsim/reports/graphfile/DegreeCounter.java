@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Collects edges as pairs of numbers, in far less memory than a graph needs. A file either names its nodes, or {@linkplain
@@ -25,6 +26,7 @@ final class DegreeCounter {
     private final ImmutableLongArray.Builder edges = ImmutableLongArray.builder();
     private final List<String> remarks = new ArrayList<>();
     private String direction = "no direction stated";
+    private Optional<String> doubt = Optional.empty();
     private int nodes;
     private long added;
 
@@ -104,6 +106,12 @@ final class DegreeCounter {
         remarks.add(clause);
     }
 
+    /** Adds a remark that the user must not overlook. */
+    void warn(String clause) {
+        remark(clause);
+        doubt = Optional.of(clause);
+    }
+
     /** The degrees, with a summary that begins with the name of the format. */
     GraphDegrees degrees(String format) {
         long[] sorted = edges.build().toArray();
@@ -136,6 +144,6 @@ final class DegreeCounter {
             clauses.add(Numbers.counted(loops, "loop") + " left out");
         }
         clauses.addAll(remarks);
-        return new GraphDegrees(Tally.of(degrees), String.join("; ", clauses));
+        return new GraphDegrees(Tally.of(degrees), String.join("; ", clauses), doubt);
     }
 }

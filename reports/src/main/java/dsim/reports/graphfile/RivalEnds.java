@@ -26,12 +26,13 @@ import java.util.stream.Stream;
  */
 final class RivalEnds {
     /** Two names with the same ending, such as {@code node1_id,node2_id} or {@code sender,receiver}. */
-    private static final Pattern NAMES_OF_ENDS = Pattern.compile("(?:(node|vertex|peer|user)(id|)[01a]"
-            + "|source|src|from|sender|parent|u)(\\w*),"
+    private static final Pattern NAMES_OF_ENDS = Pattern.compile("id,parent(?:id)?|(?:(node|vertex|peer|user)(id|)[01a]"
+            + "|source|src|from|sender|parent|u)(?!port)(\\w*),"
             + "(?:\\1\\2[12b]|target|dst|dest|destination|to|receiver|recipient|child|v)\\3");
 
-    private static final Pattern NAME_OF_ATTRIBUTE = Pattern.compile(
-            "(edge|link)[12]?id|round|step|year|\\w*(time|timestamp)|date|weight|cost|length|distance|capacity|count|rating|score");
+    private static final Pattern NAME_OF_ATTRIBUTE =
+            Pattern.compile("(edge|link)[12]?id|round|step|year|\\w*(time|timestamp)|date"
+                    + "|(weight|cost|fee|amount|length|distance|capacity|count|rating|score)[12]?");
 
     /** Seconds or milliseconds since 1970, or a date. */
     private static final Pattern TIME = Pattern.compile("1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*");
@@ -79,9 +80,9 @@ final class RivalEnds {
                         >= Math.min(COMMON_VALUES_MIN, 1 + values(pair.source()).size() / 4))
                 .filter(pair -> !hasKey(pair) || isId(assumed.source()))
                 .max(Comparator.comparing((EndColumns pair) -> !hasKey(pair)).thenComparingInt(this::commonNodes));
-        boolean mayBeWeightedTree =
-                width == assumed.target() + 2 && commonNodes(assumed) > 0 && !isId(assumed.source());
-        if (rival.isPresent() && (hasAttribute(assumed) || hasKey(assumed) && !mayBeWeightedTree)) {
+        // Two columns of long ids can both look like times.
+        boolean areUnlike = isAttribute(assumed.source()) != isAttribute(assumed.target());
+        if (rival.isPresent() && (areUnlike || hasKey(assumed) && !mayBeTree(assumed, rival.get()))) {
             throw refusal(rival.get(), assumed);
         }
         return rival.or(() -> afterIds(assumed)).map(this::warning);
@@ -91,6 +92,15 @@ final class RivalEnds {
     private Optional<EndColumns> afterIds(EndColumns assumed) {
         return Optional.of(new EndColumns(assumed.target(), assumed.target() + 1))
                 .filter(pair -> isId(assumed.source()) && !repeats(assumed.source()) && !hasAttribute(pair));
+    }
+
+    /** Whether the first columns may be children and their parents, which are followed by one weight or by the rival's two columns. */
+    private boolean mayBeTree(EndColumns assumed, EndColumns rival) {
+        return commonNodes(assumed) > 0
+                && !isId(assumed.source())
+                && (width == assumed.target() + 2
+                        || rival.source() > assumed.target()
+                                && (repeats(assumed.source()) || repeats(assumed.target())));
     }
 
     private String warning(EndColumns rival) {
@@ -118,7 +128,7 @@ final class RivalEnds {
     }
 
     private boolean isId(int column) {
-        return Cells.key(name(column)).matches("(edge|link)?id");
+        return Cells.key(name(column)).matches("(edge|link)?id|nr|no|row|index");
     }
 
     /** Whether a column contains each value only once: the ids of edges, or the children in a tree. */

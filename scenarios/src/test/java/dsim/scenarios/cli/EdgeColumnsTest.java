@@ -34,6 +34,8 @@ class EdgeColumnsTest {
                 "channel,left,right,capacity | cN,pU,pV,K | left,right",
                 "round;sender;receiver | W;U;V | sender,receiver",
                 "caller,time,callee | U,T,V | caller,callee",
+                "nr,a,b | N,U,V | a,b",
+                "fee1,fee2,node1_id,node2_id | W,W,U,V | node1_id,node2_id",
                 "round,left,right | W,U,V | left,right",
                 "node1_id,node1_name,node2_id,node2_name | U,pU,V,pV | node1_id,node2_id",
                 "'' | T U V | 2,3",
@@ -78,6 +80,9 @@ class EdgeColumnsTest {
                 "'' | N V | ' W' | true",
                 "id,left,right | N,U | ,900V | true",
                 "id,boss,weight | N,V | ,W | false",
+                "client,server,src_port,dst_port | cU,sV | ,K,80 | false",
+                "id,parent,age | N,V | ,W | false",
+                "node,neighbour,sent,received | N,V | ,U,U | true",
                 "employee,boss,weight | N,V | ,W | false",
                 "new,old,start,end | N,V | ,T,T | false",
                 "'' | U 900V | ' W' | true",
@@ -89,6 +94,7 @@ class EdgeColumnsTest {
 
         assertEquals(fit(measure("", ends)).get("alpha"), fit(said).get("alpha"));
         assertEquals(warns, said.out().contains("--column"), said.out());
+        assertEquals(warns, said.err().contains("--column"), said.err());
     }
 
     @ParameterizedTest

@@ -91,6 +91,7 @@ public final class SampleOptions {
         try {
             Optional<GraphDegrees> graph = graph(file, text, chosen);
             if (graph.isPresent()) {
+                graph.get().doubt().ifPresent(doubt -> console.report(file + ": " + doubt));
                 return new Sample(graph.get().tally(), graph.get().summary(), true);
             }
             NumberSample numbers = new NumberSample(NumberColumns.find(text, column, counts, mark), areWhole);
