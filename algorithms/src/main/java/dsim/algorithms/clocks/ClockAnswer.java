@@ -104,6 +104,9 @@ final class ClockAnswer implements ReportObserver {
         Answer answer = Answer.of(
                 uncorrected.inWords().map(clause -> clause + ".").orElse(""),
                 round.averageInWords(),
+                isTrueTimeKnown() && estimates.hasLaterCorrections()
+                        ? "T belongs to a clock's first correction, and the final error to its last."
+                        : "",
                 skewInWords(),
                 isTrueTimeKnown() ? remark() : "");
         List<Section> sections = new ArrayList<>();

@@ -20,6 +20,8 @@ final class CristianWorking implements TraceSink {
 
     private final Map<Address, Estimated> used = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
+    private boolean hasLaterCorrections;
+
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof Estimated estimate) {
@@ -29,10 +31,15 @@ final class CristianWorking implements TraceSink {
                     (kept, later) -> later.roundTrip().compareTo(kept.roundTrip()) < 0 ? later : kept);
         } else if (event.subject() instanceof Corrected) {
             Optional.ofNullable(best.remove(event.node()))
-                    .ifPresent(estimate -> used.putIfAbsent(event.node(), estimate));
+                    .ifPresent(estimate -> hasLaterCorrections |= used.putIfAbsent(event.node(), estimate) != null);
         } else if (event.subject() instanceof NoEstimate || event.kind() == TraceEvent.Kind.CRASH) {
             best.remove(event.node());
         }
+    }
+
+    /** Whether a clock was corrected again, so that its row does not explain its final error. */
+    boolean hasLaterCorrections() {
+        return hasLaterCorrections;
     }
 
     /** A row for each corrected client. The caller adds what it knows about the error. */

@@ -319,7 +319,13 @@ class LabAnswersTest {
 
     /** The peer crashes before it has sent the block, before its first verdict, before its second verdict, and afterwards. */
     @ParameterizedTest
-    @CsvSource({"100ms, 1, got no block", "330ms, 5, high-hash", "370ms, 0, not submitted", "1s, 0, above the target"})
+    @CsvSource({
+        "100ms, 1, got no block",
+        "330ms, 5, high-hash",
+        "370ms, 0, not submitted",
+        "400ms, 0, peer has crashed",
+        "1s, 0, above the target"
+    })
     void bitcoinAnswersOnOneScreenIfThePeerCrashes(String time, int exitCode, String fact) {
         String fault = "faults=[{at: " + time + ", crash: peer}]";
 
@@ -331,5 +337,15 @@ class LabAnswersTest {
         assertEquals(
                 exitCode == ExitCode.OK ? 0 : 1,
                 run(exitCode, "bitcoin-lab", fault).get("warnings").size());
+    }
+
+    /** The devices correct their clocks once a minute. */
+    @ParameterizedTest
+    @CsvSource({"50s, false", "70s, true"})
+    void cristianSaysIfTheFinalErrorFollowsALaterCorrection(String end, boolean isCorrectedAgain) {
+        String answer =
+                run(ExitCode.OK, "cristian-lab", "stop.at=" + end).get("answer").toString();
+
+        assertEquals(isCorrectedAgain, answer.contains("final error"), answer);
     }
 }

@@ -33,6 +33,7 @@ final class Reactions implements TraceSink {
 
     private final List<Row> rows = new ArrayList<>();
     private final Set<String> crashedHosts = new HashSet<>();
+    private final Set<String> crashedDuringSubmission = new HashSet<>();
     private Optional<Submitting> submission = Optional.empty();
 
     /** Bitcoin Core sends no reason, but a node of the same run reports it, as Core does in its log. */
@@ -45,8 +46,10 @@ final class Reactions implements TraceSink {
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.CRASH) {
             crashedHosts.add(event.node().host());
+            crashedDuringSubmission.add(event.node().host());
         } else if (event.subject() instanceof Submitting next) {
             submission = Optional.of(next);
+            crashedDuringSubmission.clear();
             logged = Optional.empty();
         } else if (event.subject() instanceof BlockRejected rejected && logged.isEmpty()) {
             logged = submission
@@ -72,7 +75,10 @@ final class Reactions implements TraceSink {
         Optional<BlockRejected> own = logged.filter(any -> !reacted.wasAnnounced());
         Optional<String> reason =
                 reject.or(() -> own.map(rejected -> rejected.misbehavior().inWords()));
-        if (submission.filter(Submitting::isTampered).isPresent()) {
+        boolean isLostInCrash = reason.isEmpty()
+                && !reacted.wasAnnounced()
+                && crashedDuringSubmission.contains(reacted.peer().host());
+        if (!isLostInCrash && submission.filter(Submitting::isTampered).isPresent()) {
             isLastRejected = reason.isPresent();
             isAnyAccepted |= reacted.wasAnnounced();
         }
@@ -83,7 +89,9 @@ final class Reactions implements TraceSink {
                 Optional.of(reacted.hash()),
                 reject,
                 reason,
-                BitcoinNarration.reaction(reacted)
+                (isLostInCrash
+                                ? reacted.peer().name() + " has crashed before its verdict"
+                                : BitcoinNarration.reaction(reacted))
                         + own.map(rejected -> "; its log says: " + rejected.evidence())
                                 .orElse("")));
     }
