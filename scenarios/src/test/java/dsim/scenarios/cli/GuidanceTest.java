@@ -36,6 +36,8 @@ class GuidanceTest {
         "replay saved --node p3 --from 2s, --until TIME",
         "replay saved --follow p3, --node",
         "run bully-leader-crash --partition p1@5s --heal 20s, +DURATION",
+        "run bully-leader-crash --from 3s --bogus, --bogus",
+        "measure chord, sweep chord-lab",
         "compare a b, dsim diff a b",
         "serve cristian, serve clock"
     })
@@ -56,11 +58,11 @@ class GuidanceTest {
 
     @Test
     void aComparisonShowsDifferentLengths() {
-        dsim("run bully-leader-crash --set stop.at=50s --out saved");
+        dsim("run bully-leader-crash --out saved");
 
         String longer = answer("run saved --crash p1@30s+5s");
-        assertTrue(longer.contains("85.000") && longer.contains("50.000"), longer);
-        assertFalse(answer("run saved --loss 0%").contains("50.000"));
+        assertTrue(longer.contains("80.000") && longer.contains("45.000"), longer);
+        assertFalse(answer("run saved --loss 0%").contains("45.000"));
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import dsim.algorithm.LiveMode;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.registry.Lab;
 import dsim.scenarios.yaml.Suggestions;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,8 +79,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 .toList();
         for (Advice advice : ADVICE) {
             if (unknown.contains(advice.option()) && Spellings.has(command.getCommandSpec(), advice.inCommandsWith())) {
-                return refuse(
-                        command, "unknown option '" + advice.option() + "'. " + advice.sentence(), Optional.empty());
+                return refuse(command, named(unknown) + ". " + advice.sentence(), Optional.empty());
             }
         }
         Optional<OptionSuggester> suggester = OptionSuggester.of(console, source, command.getCommandSpec());
@@ -117,10 +117,14 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         List<String> nearest = unknown.stream()
                 .flatMap(option -> Suggestions.to(option, known).stream())
                 .toList();
-        return (unknown.size() == 1 ? "unknown option '" : "unknown options '") + String.join("', '", unknown) + "'"
+        return named(unknown)
                 + (nearest.size() == unknown.size()
                         ? ". Did you mean '" + String.join("', '", nearest) + "'?"
                         : ". Available: " + String.join(", ", known));
+    }
+
+    private static String named(List<String> unknown) {
+        return (unknown.size() == 1 ? "unknown option '" : "unknown options '") + String.join("', '", unknown) + "'";
     }
 
     private int refuse(CommandLine command, String sentence, Optional<String> remedy) {
@@ -148,7 +152,11 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                                     () -> meant(word, command.getSubcommands().keySet()));
         } else if (ALGORITHMS.contains(command.getCommandName())) {
             return "unknown command '" + word + "'. "
-                    + AlgorithmRegistry.hint(word, command.getSubcommands().keySet());
+                    + AlgorithmRegistry.hint(word, command.getSubcommands().keySet())
+                    + Lab.scenariosAbout(word).stream()
+                            .findFirst()
+                            .map(lab -> " (to measure the lab, use 'dsim sweep " + lab + "')")
+                            .orElse("");
         } else if (!command.getSubcommands().isEmpty()) {
             return "unknown command '" + word + "'"
                     + meant(word, command.getSubcommands().keySet());
