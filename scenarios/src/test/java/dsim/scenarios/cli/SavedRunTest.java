@@ -212,6 +212,16 @@ class SavedRunTest {
     }
 
     @Test
+    void anUnchangedModelShowsNoDifferenceInMessages() throws IOException {
+        Files.copy(
+                RELEASE.resolveSibling("0.12.0/recordings/live-arbitrage-kraken.rec"), directory.resolve("live.rec"));
+
+        assertEquals(
+                List.of("verdict", "arbitrage.opportunities", "arbitrage.quotes"),
+                column(json("run live.rec").get("comparison"), "name"));
+    }
+
+    @Test
     void showsTheStateAtAMoment() throws IOException {
         dsim(RUN + " --out saved --log json");
         long events = log("saved").stream()

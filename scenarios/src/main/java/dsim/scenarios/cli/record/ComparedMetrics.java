@@ -54,13 +54,17 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
                                 .filter(lab -> lab.scenario().equals(scenario.name()))
                                 .map(Lab::metric),
                         scenario.measures().stream().map(MetricDefinition::name),
-                        scenario.algorithms().stream()
-                                .flatMap(algorithm -> algorithm.metrics().stream())
-                                .map(MetricDefinition::name),
+                        metricsOfAlgorithms(scenario),
                         Stream.of("messages.sent"),
                         run.metrics().keySet().stream())
                 .distinct()
                 .toList();
+    }
+
+    private static Stream<String> metricsOfAlgorithms(Scenario scenario) {
+        return scenario.algorithms().stream()
+                .flatMap(algorithm -> algorithm.metrics().stream())
+                .map(MetricDefinition::name);
     }
 
     private static Value number(OptionalDouble value, Measured metric) {
@@ -70,6 +74,18 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
                         value.getAsDouble() % 1 == 0 ? 0 : 3,
                         metric.unit().symbol())
                 : Value.NONE;
+    }
+
+    /**
+     * The metrics that a recording and its model measure alike. The model's totals include the servers that it adds, and the model
+     * knows values that a live run cannot know.
+     */
+    ComparedMetrics ofRecording(Scenario recorded, Scenario model) {
+        boolean addsServers = model.groups().size() > recorded.groups().size();
+        return new ComparedMetrics(pairs.stream()
+                .filter(pair -> !pair.a().equals(Value.NONE))
+                .filter(pair -> !addsServers || metricsOfAlgorithms(recorded).anyMatch(pair.name()::equals))
+                .collect(ImmutableList.toImmutableList()));
     }
 
     public List<Pair> different() {

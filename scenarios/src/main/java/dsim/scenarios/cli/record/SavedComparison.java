@@ -55,8 +55,11 @@ public final class SavedComparison {
         Path file = RecordedRun.file(console, Path.of(saved));
         try {
             if (RecordingReplay.isRecording(file)) {
-                comparison.compareResults(
-                        Results.of(RecordingReplay.run(console, file).result().run()));
+                RunResult live = RecordingReplay.run(console, file).result().run();
+                Results results = Results.of(live);
+                comparison.addTable(
+                        results,
+                        ComparedMetrics.of(now, results, Results.of(now)).ofRecording(live.scenario(), now.scenario()));
                 comparison.sentences.add(
                         "The saved run was live, and this run is its model, so their events differ from the start.");
             } else {
@@ -107,6 +110,10 @@ public final class SavedComparison {
     }
 
     private void compareResults(Results saved) {
+        addTable(saved, ComparedMetrics.of(now, saved, Results.of(now)));
+    }
+
+    private void addTable(Results saved, ComparedMetrics metrics) {
         Table.Builder table = Table.titled(
                 "comparison",
                 "Compared with the saved run",
@@ -119,8 +126,7 @@ public final class SavedComparison {
                 "verdict",
                 saved.shown(Results.Key.of(Results.VERDICT)),
                 now.outcome().toString());
-        ComparedMetrics.of(now, saved, Results.of(now))
-                .leading(METRICS_MAX)
+        metrics.leading(METRICS_MAX)
                 .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
         saved.number(Results.Key.of("virtualNanos")).ifPresent(nanos -> compareLengths((long) nanos));
         sections.add(table.build());
