@@ -4,7 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
-import dsim.algorithm.Deployment;
+import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LongCyclesGivenUp;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
@@ -26,9 +26,9 @@ final class Caveats implements TraceSink {
     private boolean isCycleLimitReached;
     private boolean isEffortLimitReached;
 
-    Caveats(Deployment<ArbitrageConfig> run) {
-        refuted = new FalseCycles(run);
-        currenciesMax = run.config().currenciesMax();
+    Caveats(List<NodeGroup<ArbitrageConfig>> groups) {
+        refuted = new FalseCycles(groups);
+        currenciesMax = groups.get(0).config().currenciesMax();
     }
 
     @Override

@@ -6,7 +6,8 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Ints;
 import dsim.actor.Address;
-import dsim.algorithm.Deployment;
+import dsim.algorithm.Deployment.NodeGroup;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.FoundCycles.Route;
 import dsim.algorithms.arbitrage.exchange.Reception;
@@ -34,7 +35,9 @@ final class CycleReport implements ReportObserver {
     private static final int ROUTES_MAX = 4;
     private static final long DAY_MICROS = 86_400_000_000L;
 
-    private final Deployment<ArbitrageConfig> run;
+    private final List<NodeGroup<ArbitrageConfig>> groups;
+    private final ArbitrageConfig config;
+    private final ImmutableList<Address> detectors;
     private final FoundCycles found = new FoundCycles();
     private final Multiset<Address> used = HashMultiset.create();
     private final Multiset<Address> tooOld = HashMultiset.create();
@@ -52,16 +55,16 @@ final class CycleReport implements ReportObserver {
     /** Only an offline search sees the dates of a file, because a feed stamps quotes with its own clock. */
     private boolean hasDatesOfFile;
 
-    CycleReport(Deployment<ArbitrageConfig> run) {
-        this.run = run;
-        this.caveats = new Caveats(run);
-        this.delays = new Delays(run);
-        this.firstDetector = run.nodes().stream().findFirst().orElse(TraceEvent.noNode());
-        this.nearestMiss = new NearestMiss(run.config().chargedFee());
-        this.reception = run.config()
-                .market()
-                .exchange()
-                .map(any -> new Reception(run.config().market(), firstDetector));
+    CycleReport(SharedAggregates run) {
+        this.groups = run.groups(ArbitrageConfig.class);
+        this.config = groups.get(0).config();
+        this.detectors =
+                groups.stream().flatMap(group -> group.nodes().stream()).collect(ImmutableList.toImmutableList());
+        this.caveats = new Caveats(groups);
+        this.delays = run.of(Delays.OF_RUN);
+        this.firstDetector = detectors.stream().findFirst().orElse(TraceEvent.noNode());
+        this.nearestMiss = new NearestMiss(config.chargedFee());
+        this.reception = config.market().exchange().map(any -> new Reception(config.market(), firstDetector));
     }
 
     @Override
@@ -69,7 +72,6 @@ final class CycleReport implements ReportObserver {
         clock.on(event);
         caveats.on(event);
         found.on(event);
-        delays.on(event);
         reception.ifPresent(it -> it.on(event));
         if (event.node().equals(firstDetector)) {
             nearestMiss.on(event);
@@ -89,16 +91,14 @@ final class CycleReport implements ReportObserver {
         List<Route> ranked = found.ranked();
         Table gains = gains(ranked);
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        if (run.nodes().size() == 1) {
-            Answer counts = Answer.of(counts(run.nodes().get(0), ranked.size()));
+        if (detectors.size() == 1) {
+            Answer counts = Answer.of(counts(detectors.get(0), ranked.size()));
             sections.add(
-                    ranked.size() > 1
-                                    && ranked.size() <= ROUTES_MAX
-                                    && !run.config().isOnExchange()
+                    ranked.size() > 1 && ranked.size() <= ROUTES_MAX && !config.isOnExchange()
                             ? counts.showing(gains)
                             : counts);
         } else {
-            boolean isSample = run.nodes().size() > DETECTORS_MAX;
+            boolean isSample = detectors.size() > DETECTORS_MAX;
             String title = isSample ? "The first detector of each group" : "Detectors";
             sections.add(detectors(title), Answer.of(finders(isSample)).showing(detectors(isSample ? title : "")));
         }
@@ -110,7 +110,7 @@ final class CycleReport implements ReportObserver {
                     delays.hasCycles()
                             ? Answer.of()
                             : Answer.of(gain(ranked) + Trades.onOffer(cycle)).showing(trades));
-        } else if (run.config().hasFee() && used.contains(firstDetector) && !delays.hasCycles()) {
+        } else if (config.hasFee() && used.contains(firstDetector) && !delays.hasCycles()) {
             sections.addAll(nearestMiss.sections());
         }
         sections.addAll(marketSections());
@@ -128,11 +128,11 @@ final class CycleReport implements ReportObserver {
 
     private ImmutableList<Section> marketSections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        if (run.config().hasFee()) {
+        if (config.hasFee()) {
             sections.add(Facts.of(
                     "",
                     "",
-                    new Facts.Fact("fee", "", Value.of(run.config().chargedFee().share(), 6))));
+                    new Facts.Fact("fee", "", Value.of(config.chargedFee().share(), 6))));
         }
         sections.addAll(delays.sections());
         nearestMiss.chart().ifPresent(sections::add);
@@ -143,12 +143,12 @@ final class CycleReport implements ReportObserver {
     /** Says how many detectors find a cycle, unless the table shows that. */
     private String finders(boolean isSample) {
         long finders =
-                run.nodes().stream().filter(node -> found.findsOf(node) > 0).count();
+                detectors.stream().filter(node -> found.findsOf(node) > 0).count();
         if (finders == 0) {
             return "No detector finds a profitable cycle.";
         }
-        return isSample && finders < run.nodes().size()
-                ? "A cycle is found by only " + finders + " of " + run.nodes().size() + " detectors."
+        return isSample && finders < detectors.size()
+                ? "A cycle is found by only " + finders + " of " + detectors.size() + " detectors."
                 : "";
     }
 
@@ -162,13 +162,11 @@ final class CycleReport implements ReportObserver {
     }
 
     private Table detectors(String title) {
-        ImmutableList<Address> detectors = run.nodes();
         return Table.of(
                         "",
                         title,
                         detectors.size() > DETECTORS_MAX
-                                ? Lists.transform(
-                                        run.groups(), group -> group.nodes().get(0))
+                                ? Lists.transform(groups, group -> group.nodes().get(0))
                                 : detectors)
                 .words("", "detector", Address::host)
                 .numbers("", "quotes used", used::count)
@@ -184,7 +182,7 @@ final class CycleReport implements ReportObserver {
                 + (routes == 0 ? "no profitable cycle" : Numbers.counted(routes, "profitable cycle"))
                 + (finds > routes ? " (" + Numbers.grouped(finds) + " times in all)" : "") + " in "
                 + reception.map(Reception::heard).orElse(Numbers.counted(used.count(detector), "quote"))
-                + (run.config().hasFee() ? ", at a fee of " + run.config().chargedFee() + " for each trade" : "")
+                + (config.hasFee() ? ", at a fee of " + config.chargedFee() + " for each trade" : "")
                 + (tooOld.isEmpty() ? "." : ", and drops " + Numbers.grouped(tooOld.size()) + " more as too old.");
     }
 

@@ -5,10 +5,14 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
+import dsim.algorithm.Aggregate;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
 import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
+import dsim.check.Measurement;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -30,6 +34,8 @@ import java.util.stream.Stream;
 /** Says how much later detectors saw the cycles of a simulated exchange, and which cycles had already ended by then. */
 final class Delays implements ReportObserver {
 
+    static final Aggregate<Delays> OF_RUN = new Aggregate<>(Delays::new);
+
     private static final int SHOWN_MAX = 6;
 
     private enum Outcome {
@@ -39,7 +45,7 @@ final class Delays implements ReportObserver {
     }
 
     private record Sighting(
-            Address detector, MarketHistory.Window window, Optional<Long> seenNanos, boolean isAfterLastPrice) {
+            Address detector, MarketHistory.Window window, Optional<Long> seenNanos, boolean isUnderWay) {
         Optional<Long> delayNanos() {
             return seenNanos.map(seen -> seen - window.fromNanos());
         }
@@ -58,8 +64,19 @@ final class Delays implements ReportObserver {
         final Map<MarketHistory.Find, Long> finds = new LinkedHashMap<>();
         int row;
 
+        /** Whether the detector has crashed or lost its connection since the last prices arrived. */
+        boolean isCutOff;
+
         View(MarketHistory market) {
             this.market = market;
+        }
+
+        void followLine(TraceEvent event) {
+            if (event.subject() instanceof Interrupted || event.kind() == TraceEvent.Kind.CRASH) {
+                isCutOff = true;
+            } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Prices) {
+                isCutOff = false;
+            }
         }
     }
 
@@ -67,8 +84,8 @@ final class Delays implements ReportObserver {
     private final Map<Address, View> views = new LinkedHashMap<>();
     private final LongSummaryStatistics priceAgeNanos = new LongSummaryStatistics();
 
-    Delays(Deployment<ArbitrageConfig> run) {
-        for (Deployment.NodeGroup<ArbitrageConfig> group : run.groups()) {
+    private Delays(SharedAggregates run) {
+        for (Deployment.NodeGroup<ArbitrageConfig> group : run.groups(ArbitrageConfig.class)) {
             group.config().feed().filter(any -> group.config().isOnExchange()).ifPresent(exchange -> {
                 MarketHistory market = new MarketHistory(group.config());
                 markets.put(exchange, market);
@@ -80,6 +97,9 @@ final class Delays implements ReportObserver {
     @Override
     public void on(TraceEvent event) {
         View view = views.get(event.node());
+        if (view != null) {
+            view.followLine(event);
+        }
         if (event.subject() instanceof MarketMoved moved) {
             markets.get(event.node()).forEach(market -> market.add(moved.prices(), event.timeNanos()));
         } else if (view != null
@@ -99,11 +119,30 @@ final class Delays implements ReportObserver {
             Map<MarketHistory.Window, Optional<Long>> seen = new LinkedHashMap<>();
             view.finds.forEach((find, nanos) -> seen.putIfAbsent(view.market.windowOf(find), Optional.of(nanos)));
             view.market.finds().forEach(find -> seen.putIfAbsent(view.market.windowOf(find), Optional.empty()));
-            seen.forEach((window, nanos) ->
-                    all.add(new Sighting(detector, window, nanos, window.fromNanos() > view.market.nanosOf(view.row))));
+            seen.forEach((window, nanos) -> all.add(new Sighting(
+                    detector, window, nanos, !view.isCutOff && window.fromNanos() > view.market.nanosOf(view.row))));
         });
         all.sort(Comparator.comparingLong(each -> each.window().fromNanos()));
         return all;
+    }
+
+    private static LongSummaryStatistics delaysOf(List<Sighting> sightings) {
+        return sightings.stream()
+                .flatMap(each -> each.delayNanos().stream())
+                .mapToLong(Long::longValue)
+                .summaryStatistics();
+    }
+
+    /** The share of the cycles that were seen while they still paid. */
+    Measurement recall() {
+        List<Sighting> all = sightings();
+        return PlantedTruth.ratio(
+                all.stream().filter(each -> each.outcome() == Outcome.IN_TIME).count(), all.size());
+    }
+
+    /** The time from the beginning of a cycle to its report. */
+    Measurement delay() {
+        return PlantedTruth.longest(delaysOf(sightings()));
     }
 
     /** Whether any cycle has paid on a simulated exchange. */
@@ -118,11 +157,10 @@ final class Delays implements ReportObserver {
             return priceAgeNanos.getCount() == 0
                     ? ImmutableList.of()
                     : ImmutableList.of(Answer.of("Prices arrived " + range(priceAgeNanos)
-                            + " late. To see what that costs, lower the fee until a cycle pays."));
+                            + " late. That costs nothing while no cycle pays."));
         }
-        LongSummaryStatistics delays = new LongSummaryStatistics();
-        all.forEach(each -> each.delayNanos().ifPresent(delays::accept));
-        long unreceived = all.stream().filter(Sighting::isAfterLastPrice).count();
+        LongSummaryStatistics delays = delaysOf(all);
+        long unreceived = all.stream().filter(Sighting::isUnderWay).count();
         Answer answer = Answer.of(
                 "Of " + Numbers.counted(all.size(), "chance") + " to profit, the "
                         + (views.size() == 1 ? "detector" : "detectors") + " saw " + count(all, Outcome.IN_TIME)

@@ -3,7 +3,7 @@ package dsim.algorithms.arbitrage;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.Deployment;
+import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
@@ -26,8 +26,8 @@ final class FalseCycles implements TraceSink {
 
     private Optional<Cycle> first = Optional.empty();
 
-    FalseCycles(Deployment<ArbitrageConfig> run) {
-        run.groups().stream()
+    FalseCycles(List<NodeGroup<ArbitrageConfig>> groups) {
+        groups.stream()
                 .filter(group -> group.config().rules().inverse() == QuoteRules.Inverse.UNLESS_QUOTED)
                 .flatMap(group -> group.nodes().stream())
                 .forEach(detector -> open.put(detector, new LinkedHashMap<>()));

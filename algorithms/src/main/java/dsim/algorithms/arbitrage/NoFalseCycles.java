@@ -26,7 +26,7 @@ final class NoFalseCycles implements Condition {
     private Address culprit = TraceEvent.noNode();
 
     NoFalseCycles(Deployment<ArbitrageConfig> run) {
-        refuted = new FalseCycles(run);
+        refuted = new FalseCycles(run.groups());
         withoutQuotes = new LinkedHashSet<>(run.nodes());
     }
 

@@ -134,6 +134,10 @@ final class PlantedTruth implements TraceSink {
 
     /** Time in seconds from planting an opportunity to its report; the value is the longest. */
     Measurement delay() {
+        return longest(delaysNanos);
+    }
+
+    static Measurement longest(LongSummaryStatistics delaysNanos) {
         return delaysNanos.getCount() == 0
                 ? Measurement.NONE
                 : Measurement.of(
@@ -142,7 +146,7 @@ final class PlantedTruth implements TraceSink {
                         ImmutableMap.of("mean", delaysNanos.getAverage() / NANOS, "max", delaysNanos.getMax() / NANOS));
     }
 
-    private static Measurement ratio(long part, long whole) {
+    static Measurement ratio(long part, long whole) {
         return whole == 0 ? Measurement.NONE : Measurement.of(whole, (double) part / whole);
     }
 }

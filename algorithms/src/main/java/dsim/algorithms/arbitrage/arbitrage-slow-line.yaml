@@ -37,4 +37,4 @@ expect:
   - {always: no-false-loops}
   - {at: end, metric: arbitrage.opportunities, min: 3, max: 3, as-written: true}
 
-measure: [arbitrage.opportunities]
+measure: [arbitrage.recall, arbitrage.delay]

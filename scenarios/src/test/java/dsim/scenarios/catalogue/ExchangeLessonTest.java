@@ -1,6 +1,8 @@
 package dsim.scenarios.catalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
@@ -40,14 +42,18 @@ class ExchangeLessonTest {
 
     /** The cycles of the script last 1 s, 80 ms, 500 ms and 400 ms, and the detector is down during the third. */
     @ParameterizedTest
-    @CsvSource({"50, in time", "150, already ended"})
-    void seesEachCycleOneLatencyLate(int millis, String ofShortest) throws Exception {
+    @CsvSource({"50, in time, 0.75", "150, already ended, 0.5"})
+    void seesEachCycleOneLatencyLate(int millis, String ofShortest, double recall) throws Exception {
         JsonObject report = json("run arbitrage-slow-line --latency " + millis + "ms");
 
         String nanos = millis + "000000";
         assertEquals(List.of(nanos, nanos, "null", nanos), column(report, "delay"));
         assertEquals(List.of("1000000000", "80000000", "500000000", "400000000"), column(report, "lasted"));
         assertEquals(List.of("in time", ofShortest, "missed", "in time"), column(report, "outcome"));
+        assertEquals(recall, report.getObject("metrics").getDouble("arbitrage.recall"));
+        assertEquals(
+                millis / 1000.0,
+                report.getObject("metrics").getObject("arbitrage.delay").getDouble("max"));
     }
 
     /** The last cycle begins at 10 s, and its price takes 150 ms. */
@@ -59,6 +65,16 @@ class ExchangeLessonTest {
                 .out();
 
         assertEquals(isTooEarly, answer.replaceAll("\\s+", " ").contains("prices of 1 missed"), answer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--crash=detector@9s", "--partition=detector@9s", "--latency=3s"})
+    void advisesNoLaterEndIfTheLineIsDown(String change) {
+        Shell.Said said = Shell.in(directory)
+                .run("run", "arbitrage-slow-line", "--set=faults=[]", change, "--until=1min", "--brief");
+
+        assertFalse(said.out().contains("--until"), said.out());
+        assertTrue(said.out().contains("gap"), said.out());
     }
 
     @Test

@@ -48,6 +48,7 @@ public final class Reception implements TraceSink {
     private long nowNanos;
     private int unreadable;
     private int followed;
+    private boolean hasFallenSilent;
 
     public Reception(ExchangeConfig config, Address detector) {
         this.config = config;
@@ -69,6 +70,7 @@ public final class Reception implements TraceSink {
             onPrices(prices);
         } else if (subject instanceof Interrupted interrupted) {
             boolean wasSilent = interrupted.cause() instanceof Outage.Silence;
+            hasFallenSilent |= wasSilent;
             beginGap(
                     nowNanos - (wasSilent ? interrupted.silence().toNanos() : 0),
                     interrupted.cause().description());
@@ -123,9 +125,10 @@ public final class Reception implements TraceSink {
         List<String> missing = config.missingIn(priced);
         return ImmutableList.of(
                 priced.isEmpty()
-                        ? Answer.of()
+                        ? Answer.of(config.url().isPresent() ? "" : gapsInWords(listed), adviceOnSilence())
                         : Answer.of(
                                 gapsInWords(listed),
+                                adviceOnSilence(),
                                 followed > priced.size()
                                         ? "The detector follows " + Numbers.counted(followed, "pair") + ", but "
                                                 + Numbers.grouped(followed - priced.size()) + " of them got no price."
@@ -162,6 +165,12 @@ public final class Reception implements TraceSink {
                         .with(Column.numbers("to", "to", "s"), gap -> new Value.Time(gap.toNanos()))
                         .words("cause", "cause", Gap::cause)
                         .build());
+    }
+
+    private String adviceOnSilence() {
+        return hasFallenSilent && config.url().isEmpty()
+                ? "If the line is only slow, raise --silence-after above its round trip."
+                : "";
     }
 
     private String gapsInWords(List<Gap> listed) {
