@@ -68,10 +68,12 @@ function createPlayer(parent, colours, onTime) {
   /** Whether further steps of the same instant follow the step that is shown. */
   const isUnfinished = () => current >= 0 && steps[current + 1]?.at === nanos;
 
-  /** Says where the present step stands, and how many steps were folded into it. */
+  /** Says where the present step stands on the route, and how many steps were folded into it. A chapter may lead to a folded step. */
   function describePosition() {
-    const folded = current - (route().findLast(i => i < current) ?? -1) - 1;
-    return [`step ${current + 1} of ${steps.length}`, folded > 0 && `${folded} ${folded > 1 ? 'repetitions' : 'repetition'} skipped`,
+    const all = route(), taken = all.filter(i => i <= current), isOnRoute = taken.at(-1) === current;
+    const folded = isOnRoute ? current - (taken.at(-2) ?? -1) - 1 : 0;
+    return [`${isOnRoute ? '' : 'a repetition after '}step ${taken.length} of ${all.length}`,
+      folded > 0 && `${folded} ${folded > 1 ? 'repetitions' : 'repetition'} skipped`,
       steps[current].isPastLimit && 'the run is long, so some steps are left out'].filter(Boolean).join(' · ');
   }
 

@@ -104,6 +104,21 @@ class ReasonsIT extends WithVisitor {
         reach(fits, 1);
     }
 
+    @Test
+    void theCounterCountsTheStepsThatTheReaderTakes() throws IOException, InterruptedException {
+        String counter = "text('.caption span')";
+        visitor.open("run cristian-lab");
+
+        reach("drawn().caption.includes('corrects')", 7);
+        assertEquals("step 7 of 13", visitor.read(counter));
+        visitor.press("e");
+        assertEquals("step 50 of 56", visitor.read(counter));
+        visitor.press("r", Keys.RIGHT, Keys.RIGHT, "e");
+        assertEquals("a repetition after step 1 of 13", visitor.read(counter));
+        visitor.press(Keys.RIGHT);
+        assertEquals("step 2 of 13 · 1 repetition skipped", visitor.read(counter));
+    }
+
     /** Steps on until a condition holds, and fails if that takes too many presses. */
     private void reach(String condition, int pressesMax) {
         boolean holds = false;
