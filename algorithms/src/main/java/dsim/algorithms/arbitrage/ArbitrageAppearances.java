@@ -63,14 +63,8 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
             latest = Optional.of(cycle.cycle());
             finder = Optional.of(node);
             Map<Address, Appearance> changed = ring();
-            changed.put(
-                    node,
-                    detector(node, "")
-                            .news(
-                                    isNew
-                                            ? node.host() + " finds "
-                                                    + cycle.cycle().route() + ", " + profit(cycle.cycle())
-                                            : ""));
+            String find = node.host() + " finds " + cycle.cycle().route() + ", " + profit(cycle.cycle());
+            changed.put(node, detector(node, "").caption(find).news(isNew ? find : ""));
             return ImmutableMap.copyOf(changed);
         } else if (subject instanceof CycleRepriced cycle && isFinder(node) && isLatest(cycle.cycle())) {
             latest = Optional.of(cycle.cycle());

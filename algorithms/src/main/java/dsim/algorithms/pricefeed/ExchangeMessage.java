@@ -1,6 +1,8 @@
 package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
+import dsim.trace.Bookkeeping;
+import java.util.List;
 import java.util.Optional;
 
 /** Messages between an exchange and a detector. The codec of each exchange translates them from and to its own protocol. */
@@ -15,7 +17,12 @@ public sealed interface ExchangeMessage extends FeedMessage {
      * @param unreadable the number of further pairs, whose names are not made of currency codes
      */
     record PairList(ImmutableList<Pair> trading, ImmutableList<Pair> halted, int unreadable)
-            implements ExchangeMessage {}
+            implements ExchangeMessage, Bookkeeping {
+        @Override
+        public List<String> bookkeepingFields() {
+            return List.of("unreadable");
+        }
+    }
 
     /** Subscribes to the prices of pairs. */
     record Follow(ImmutableList<Pair> pairs) implements ExchangeMessage {}

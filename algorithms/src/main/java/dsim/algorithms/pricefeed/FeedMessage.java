@@ -39,7 +39,7 @@ public sealed interface FeedMessage permits FeedMessage.Subscribe, FeedMessage.Q
         public String caption() {
             return "Quotes[quotes="
                     + Lists.transform(quotes, quote -> quote.rounded() + " at " + quote.micros() + " us")
-                    + ", malformed=" + malformed + "]";
+                    + (malformed == 0 ? "" : ", malformed=" + malformed) + "]";
         }
     }
 }

@@ -18,14 +18,16 @@ function describeLook({label, group, pointer}, nodes) {
   return [label, group !== label && group, target && !label.includes(target) && `points to ${target}`].filter(Boolean);
 }
 
-/** Says how a node is at a moment: its state, what it has reported, and its last messages. */
-function describeNode(run, moment, position) {
+/** Says how a node is at a moment: its state, what it has reported in the words of the steps, and its last messages. */
+function describeNode(run, moment, position, steps) {
   const node = moment.nodes[position], own = (count, isWanted) =>
       recentEvents(run, moment.nanos, count, i => run.node[i] === position && isWanted(i));
   const state = [node.outage || (node.isStarted ? 'running' : 'not started'), ...node.roles.map(role => role.label)].join(' and ');
   const when = event => ` at ${(run.time[event] / 1e9).toFixed(3)}\u00a0s`;
+  const sentenceOf = event => isRecord(run, event) && run.sentences.has(event)
+      ? steps.find(step => step.event === event)?.text ?? forReader(run, run.sentences.get(event)) : inPlainWords(run, event);
   return [`${node.name} is ${state}.`, ...describeLook(node.look, moment.nodes),
-    ...own(3, i => isTold(run, i)).map(i => (isRecord(run, i) && run.sentences.get(i) || inPlainWords(run, i)) + when(i)),
+    ...own(3, i => isTold(run, i)).map(i => sentenceOf(i) + when(i)),
     ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${run.names[run.name[i]]} to ${run.nodes[run.link[i]]}${when(i)}`),
     ...own(1, i => run.kind[i] === run.DELIVER).map(i =>
         `last received ${run.names[run.name[run.link[i]]]} from ${run.nodes[run.node[run.link[i]]]}${when(i)}`)];

@@ -6,11 +6,25 @@ const UNTOLD_MAX = 2000;
 /** The most messages that a step shows. */
 const IN_FOCUS_MAX = 8;
 
-/** The hash of a block of bytes tells a reader nothing, and makes its box too wide. */
-const HASH_OF_BLOB = /(\d bytes) #[0-9a-f]+$/;
+/** A hash of bytes, or a map's only key that repeats the name of its field, tells a reader nothing and makes the box too wide. */
+const HASH_OF_BLOB = /(\d bytes) #[0-9a-f]+$/, REPEATED_KEY = /\b(\w+): \{\1=([^={}]*)\}/g;
 
 /** A box shows a time of day with four decimals, as the captions do. */
 const LONG_TIME = /(\d\d:\d\d:\d\d\.\d{4})\d+/g;
+
+/** The Unix time at which simulated clocks start. */
+const EPOCH_SECONDS = 946684800;
+
+/** A Unix time within a day or so of that start: seconds with a fraction, milliseconds or microseconds. */
+const TIMESTAMP = /(?<![\w.])(946[67]\d{5})(?:\.(\d+)|(\d{3})|(\d{6}) us)\b/g;
+
+/** Writes timestamps as the player's clock does, and nodes without their usual port. The texts of programs stay as they are. */
+function forReader(run, text) {
+  if (run.scene.hasPrograms) return text;
+  const sinceStart = (_, whole, fraction, millis, micros) => whole - EPOCH_SECONDS + Number('.' + (fraction ?? millis ?? micros));
+  return text.replace(TIMESTAMP, (...match) => sinceStart(...match).toFixed(3) + '\u00a0s')
+      .replace(/([\w-]+):1\b/g, (address, host) => run.positions.has(host) ? host : address);
+}
 
 const isRoutine = (run, sent) => run.isHeartbeat[run.name[sent]];
 
@@ -25,7 +39,8 @@ const typeOfEvent = (run, event) => run.isLocal(event) ? `${run.kind[event]}`
  */
 function findSteps(run) {
   const {scene} = run;
-  const told = scene.steps.map(([at, event, text, sketch], number) => ({at, event, number, sketch, text: text || run.sentences.get(event)}));
+  const told = scene.steps.map(([at, event, text, sketch], number) =>
+    ({at, event, number, sketch, text: forReader(run, text || run.sentences.get(event))}));
   const changes = new Set(run.changes), own = told.filter(({event}) => event >= 0 && !changes.has(event));
   const showsSends = own.every(({event}) => run.isLocal(event)) && (!scene.hasNews || scene.hasPrograms);
   const deservesStep = event => run.kind[event] === run.DROP && (showsSends || run.names[run.name[event]] !== 'closed')
@@ -110,8 +125,8 @@ const shortened = (text, type) => text.replace(/\b[0-9a-f]{58}([0-9a-f]{6})\b/g,
 function contentOf(run, sent) {
   const LINES = 4, LETTERS = 36, text = content(run, sent);
   const fields = isRecord(run, sent)
-      ? fieldsOf(run, sent).map(field => readable(`X[${field}]`).replace(/^x ?[([]|[)\]]$/gi, '')
-          .replace(HASH_OF_BLOB, '$1').replace(LONG_TIME, '$1'))
+      ? fieldsOf(run, sent).map(field => readable(`X[${forReader(run, field)}]`).replace(/^x ?[([]|[)\]]$/gi, '')
+          .replace(HASH_OF_BLOB, '$1').replace(REPEATED_KEY, '$1: $2').replace(LONG_TIME, '$1'))
       : [run.scene.hasPrograms ? text : shortened(text, run.names[run.name[sent]])];
   const wrapped = fields.flatMap(field => field.match(new RegExp(`\\S.{0,${LETTERS - 1}}(?= |$)|\\S{1,${LETTERS}}`, 'gu')) ?? []);
   const lines = wrapped.length <= LINES || fields.length <= 2 ? wrapped : fields;

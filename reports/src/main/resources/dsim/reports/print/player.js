@@ -59,7 +59,7 @@ function createPlayer(parent, colours, onTime) {
     const hopStart = pathDrawnBy(run, steps[current]?.number)?.at(-2);
     const inFocus = moment.nodes[selected] ?? moment.nodes[moment.actor ?? hopStart];
     fillTables(tables, inFocus?.look.tables);
-    setText(state, selected < 0 ? '' : describeNode(run, moment, selected).join('\n'));
+    setText(state, selected < 0 ? '' : describeNode(run, moment, selected, steps).join('\n'));
     [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));
     onTime(moment.nanos, isMoved);
     player.ondraw(moment.nodes[selected], isPlaying);

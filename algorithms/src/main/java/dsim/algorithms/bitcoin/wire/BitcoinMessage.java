@@ -6,6 +6,8 @@ import dsim.algorithm.advice.MaybeForeign;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
+import dsim.document.Numbers;
+import dsim.trace.Captioned;
 import dsim.trace.Routine;
 import java.util.Locale;
 import java.util.Optional;
@@ -153,7 +155,13 @@ public sealed interface BitcoinMessage {
         }
     }
 
-    record BlockMessage(Block block) implements BitcoinMessage {
+    record BlockMessage(Block block) implements BitcoinMessage, Captioned {
+        @Override
+        public String caption() {
+            return block.hash() + ", " + Numbers.counted(block.transactions().size(), "transaction") + ", "
+                    + Numbers.counted(block.size(), "byte");
+        }
+
         @Override
         public String toString() {
             return "block: " + block.hash() + ", " + block.transactions().size() + " transactions, " + block.size()

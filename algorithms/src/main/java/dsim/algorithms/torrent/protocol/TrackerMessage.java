@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.codec.Appended;
+import dsim.trace.Bookkeeping;
 import java.time.Duration;
+import java.util.List;
 
 /** Messages between a peer and its tracker. The tracker closes the connection after its answer, as a server of HTTP 1.0 does. */
 public sealed interface TrackerMessage extends TorrentMessage {
@@ -37,7 +39,12 @@ public sealed interface TrackerMessage extends TorrentMessage {
             long left,
             Event event,
             int wanted)
-            implements TrackerMessage {
+            implements TrackerMessage, Bookkeeping {
+
+        @Override
+        public List<String> bookkeepingFields() {
+            return List.of("infoHash", "peerId", "port", "wanted");
+        }
 
         public Announce with(Event other) {
             return new Announce(infoHash, peerId, port, uploaded, downloaded, left, other, wanted);

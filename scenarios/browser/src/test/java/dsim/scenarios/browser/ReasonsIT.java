@@ -119,6 +119,32 @@ class ReasonsIT extends WithVisitor {
         assertEquals("step 2 of 13 · 1 repetition skipped", visitor.read(counter));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            gossip-lab             | peer3 receives from peer1: 16.127 s:peer1:GOSSIP1
+            gossip-lab             | text: 16.127 s:peer1:GOSSIP1
+            chord-lab              | key: apple, value: red, version: 12.034 s
+            bitcoin-lab            | BlockMessage …df0aad, 1 transaction, 169 bytes;
+            arbitrage-bellman-ford | EUR/GBP 0.9 at 0.006 s);
+            arbitrage-slow-line    | trading: (BTC/USD, ETH/USD, ETH/BTC);
+            arbitrage-slow-line    | finds USD → ETH → BTC → USD, +0.657 %;
+            """)
+    void aStepShowsRoundNumbersAndNoRawFields(String lab, String words) throws IOException, InterruptedException {
+        String texts = "[drawn().caption, ...drawn().messages.map(each => each.content?.join(' ')), ''].join(';')";
+        visitor.open("run " + lab);
+
+        reach(texts + ".replace(/\\s/g, ' ').includes('" + words + "')", 30);
+    }
+
+    @Test
+    void aSelectedNodeReportsInTheWordsOfItsSteps() throws IOException, InterruptedException {
+        visitor.open("run cristian-lab");
+
+        visitor.pointAt("nodes.find(node => node.name === 'phone')").click().perform();
+
+        reach("/\\(RTT\\) of 45.8\\sms/.test(text('.state'))", 3);
+    }
+
     /** Steps on until a condition holds, and fails if that takes too many presses. */
     private void reach(String condition, int pressesMax) {
         boolean holds = false;
