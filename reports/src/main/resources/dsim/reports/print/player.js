@@ -206,7 +206,6 @@ function createPlayer(parent, colours, onTime) {
     lesson = findLesson(run, steps);
     stops = findStops();
     root.hidden = false;
-    fitScreen();
     controls.load(run, pace, lesson.length < steps.length);
     choice.replaceChildren();
     make('option', choice, {value: -1, textContent: player.hint});
@@ -241,6 +240,7 @@ function createPlayer(parent, colours, onTime) {
       if (!next.scene.pace) return;
       const isStepping = current >= 0;
       load(next);
+      if (instant === undefined) fitScreen(); // a changed run keeps its nodes under the pointer
       const failure = run.marks.find(mark => mark.isFailure);
       const still = run.scene.opensAt ?? (failure && (run.scene.onset ?? failure.at));
       setInstant(instant ?? still ?? 0);

@@ -29,6 +29,16 @@ class PlaygroundIT extends WithVisitor {
     }
 
     @Test
+    void aLaptopShowsThePictureWithItsButtonsBelowALongAnswer() {
+        visitor.resize(1366, 768);
+
+        visitor.find("option[value=arbitrage-slow-line]").click();
+        visitor.sees("text('h1').startsWith('arbitrage-slow-line')");
+
+        assertEquals(748, visitor.number("$('.player .controls').getBoundingClientRect().bottom + scrollY"), 20);
+    }
+
+    @Test
     void theMenuBeginsWithTheElevenLabs() {
         assertEquals(11, visitor.all("optgroup:first-child option").size());
         assertEquals("chang-roberts", visitor.read("$('option[value=chang-roberts-all-start]').parentNode.label"));
