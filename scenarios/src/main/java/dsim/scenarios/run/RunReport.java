@@ -177,7 +177,7 @@ public final class RunReport {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
         List<Section> story = FailureStory.in(result);
-        List<Section> results = diagram.isPresent() && story.isEmpty() ? tablesOfAnswer() : List.of();
+        List<Section> results = diagram.isPresent() && story.isEmpty() ? mainResults() : List.of();
         diagram.ifPresent(all::add);
         all.addAll(results);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
@@ -212,9 +212,19 @@ public final class RunReport {
         return new Document(title(), status(), summary(), all.build(), Optional.of(data()), ImmutableList.copyOf(next));
     }
 
-    /** The tables of the report that its short answer shows too, in full or in part. A page has them next to the player. */
-    private List<Section> tablesOfAnswer() {
+    /** The sections that a page shows next to the player: the answer's tables, and the algorithms' chart if there is only one. */
+    private List<Section> mainResults() {
         List<Section> own = ImmutableList.copyOf(Iterables.concat(result.sections(), sections));
+        List<Section> ownCharts = own.stream().filter(Chart.class::isInstance).toList();
+        List<Section> main = new ArrayList<>(tablesOfAnswer(own));
+        if (ownCharts.size() == 1) {
+            main.addAll(ownCharts);
+        }
+        return main;
+    }
+
+    /** The tables of the report that its short answer shows too, in full or in part. */
+    private static List<Section> tablesOfAnswer(List<Section> own) {
         List<Table> shown = Answer.in(own).evidence().stream()
                 .filter(Table.class::isInstance)
                 .map(Table.class::cast)

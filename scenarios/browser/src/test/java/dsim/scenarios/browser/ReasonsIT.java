@@ -145,6 +145,15 @@ class ReasonsIT extends WithVisitor {
         reach("/\\(RTT\\) of 45.8\\sms/.test(text('.state'))", 3);
     }
 
+    @Test
+    void theOnlyChartOfAnAlgorithmIsTheFirstFigure() throws IOException, InterruptedException {
+        visitor.open("run arbitrage-slow-line");
+
+        assertEquals(
+                "true,false",
+                visitor.read("[...document.querySelectorAll('figure')].map(each => /triangle/.test(each.textContent))"));
+    }
+
     /** Steps on until a condition holds, and fails if that takes too many presses. */
     private void reach(String condition, int pressesMax) {
         boolean holds = false;
