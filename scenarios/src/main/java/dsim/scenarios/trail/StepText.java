@@ -36,6 +36,7 @@ final class StepText {
     private final List<String> values;
     private final List<Step> crashes;
     private final SenderFields senderFields;
+    private final ConstantFields constantFields;
     private final Map<Step, String> narration = new HashMap<>();
 
     StepText(
@@ -52,6 +53,7 @@ final class StepText {
         this.values = values;
         this.crashes = recorded.stream().filter(step -> step.is(Kind.CRASH)).toList();
         this.senderFields = new SenderFields(recorded, texts);
+        this.constantFields = new ConstantFields(recorded, texts);
         run.scenario().algorithms().forEach(algorithm -> narrate(algorithm, recorded));
     }
 
@@ -111,7 +113,7 @@ final class StepText {
         }
         String link = names(row, Step::sender) + " -> " + names(row, Step::receiver) + ": ";
         String fate = fate(first);
-        String content = texts.of(first);
+        String content = constantFields.removeFrom(first);
         if (link.length() + content.length() + fate.length() > Trail.WIDTH) {
             content = senderFields.removeFrom(content);
         }

@@ -117,6 +117,25 @@ class TrailTest {
     }
 
     @Test
+    void leavesOutBookkeepingThatNeverVaries(@TempDir Path directory) {
+        String out = Shell.in(directory)
+                .run("run", "gossip-lab", "--until", "16.15s", "--details")
+                .out();
+
+        assertTrue(out.contains(": Gossip text="), out);
+        assertFalse(out.contains("form="), out);
+    }
+
+    @Test
+    void keepsBookkeepingThatVaries(@TempDir Path directory) {
+        String out = Shell.in(directory)
+                .run("run", "ring-process-five-starts", "--until", "1.12s", "--details")
+                .out();
+
+        assertTrue(out.contains("Coordinator lap=[starter=5 number=2]"), out);
+    }
+
+    @Test
     void showsBothElectionsAndTheCrashBetweenThemInAStorm(@TempDir Path directory) {
         Shell.Said said = Shell.in(directory).run("hunt", "raft-bug-lost-vote", "--storm", "--no-shrink", "--brief");
 
