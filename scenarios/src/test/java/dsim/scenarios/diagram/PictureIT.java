@@ -254,7 +254,7 @@ class PictureIT {
         assertEquals(
                 seen.at("/0/1/percent").asInt() / 5.0, seen.at("/1/1/percent").asInt(), 1);
         assertTrue(
-                seen.get(2).asString().contains("corrects its clock by −1200"),
+                seen.get(2).asString().contains("corrects its clock by −20\u00a0min"),
                 seen.get(2).asString());
         assertFalse(seen.get(2).asString().contains("bound:"), seen.get(2).asString());
     }
