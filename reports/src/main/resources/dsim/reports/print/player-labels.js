@@ -39,6 +39,11 @@ function createLabelRoom(discs, radius, width, height) {
     },
     /** Keeps later boxes away from a point. */
     spare: ([x, y], half = 6) => taken.push({x, y, half, high: 8}),
+    /** The nearest point above or below a given point at which a line of text hides no earlier label. */
+    clear([x, y], half) {
+      const isFree = shift => !taken.some(other => overlaps({x, y: y + shift, half, high: LINE}, other));
+      return [x, y + ([0, -8, 8, -16, 16, -24, 24].find(isFree) ?? 0)];
+    },
     /** The middle of a box near a point. It is undefined if the box would hide something everywhere. */
     box(half, high, point) {
       let box;
@@ -115,8 +120,10 @@ function drawLabels({moment: {nodes, marks, partition}, geometry, radius, colour
   }
   for (const mark of marks.filter(each => each.point && each.look.label).slice(-NAMED_MAX)) {
     const line = {text: mark.look.label, style: tintOf(mark.look, colour) ?? colour.faint, isBold: Boolean(mark.look.group)};
-    if (!mark.look.isOnRing) write(line.text, ...mark.point, line.style, BOLD, 14);
-    else if (!label(mark, [line], MARK_RADIUS + 5, middle)) label(mark, [line], 2 * radius + 5, middle);
+    if (!mark.look.isOnRing) {
+      const [x, y] = mark.labelPoint = place.clear(mark.point, measure(line.text) / 2 + 14);
+      write(line.text, x, y + 4, line.style, BOLD, 14);
+    } else if (!label(mark, [line], MARK_RADIUS + 5, middle)) label(mark, [line], 2 * radius + 5, middle);
   }
   for (const node of nodes.filter(each => nodes.length <= NAMED_MAX || rank(each) < FEW).sort((a, b) => rank(a) - rank(b))) {
     const inside = nameInside(node), hasName = needsName(node, inside), centre = centreOf(node);

@@ -154,6 +154,18 @@ class ReasonsIT extends WithVisitor {
                 visitor.read("[...document.querySelectorAll('figure')].map(each => /triangle/.test(each.textContent))"));
     }
 
+    @Test
+    void theGainOfACycleMakesWayForItsRatesInASmallPicture() throws IOException, InterruptedException {
+        String cycle = "drawn().marks.find(mark => mark.labelPoint)";
+        visitor.open("run arbitrage-slow-line");
+        visitor.resize(1366, 670);
+        visitor.sees("$('.stage').offsetHeight < 340");
+
+        reach(cycle, 3);
+
+        assertEquals(-16, visitor.number(cycle + ".labelPoint[1] - " + cycle + ".point[1]"), 8.5);
+    }
+
     /** Steps on until a condition holds, and fails if that takes too many presses. */
     private void reach(String condition, int pressesMax) {
         boolean holds = false;
