@@ -150,7 +150,8 @@ final class CristianAppearances implements Function<TraceEvent, Map<Address, App
 
     private static String errorCaption(Exchange used) {
         return used.replyNanos
-                .map(reply -> "the reply really took " + ClockText.rounded(reply) + ", so the remaining error is "
+                .map(reply -> "the reply really took " + ClockText.rounded(reply)
+                        + ", so the remaining error against the server is "
                         + ClockText.rounded(used.addedNanos()) + " − " + ClockText.rounded(reply) + " ≈ "
                         + ClockText.roundedWithSign(used.addedNanos() - reply))
                 .orElse("the reply's real delay is unknown, so the remaining error may be up to "

@@ -1,13 +1,16 @@
 package dsim.algorithms.bitcoin.metrics;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Sketch;
 import dsim.algorithms.bitcoin.chain.Block;
+import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxOut;
 import dsim.algorithms.bitcoin.script.Scripts;
+import dsim.algorithms.bitcoin.validation.Validation;
 import dsim.document.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +18,8 @@ import java.util.stream.IntStream;
 
 /** Follows a changed output through the hashes that depend on it, with one stage for each hash. */
 final class TamperingWorking {
+
+    private static final int LEADING_DIGITS = 4;
 
     /** A value in the original block and in the tampered block, and why it has changed or not. */
     private record Row(String field, String original, String tampered, String reason) {
@@ -68,7 +73,10 @@ final class TamperingWorking {
                         "hash of transaction " + index,
                         before.txid(),
                         after.txid(),
-                        "the transaction's hash changes, because it covers every output"),
+                        "the transaction's hash changes, because it covers every output"
+                                + (index > 0 && Validation.commitmentIndex(original) >= 0
+                                        ? ". So the witness commitment, a second root in the coinbase, no longer fits either"
+                                        : "")),
                 Row.of(
                         "computed merkle root",
                         original.merkleTree().root(),
@@ -90,7 +98,17 @@ final class TamperingWorking {
         return "the block's hash changes, because " + client + " has put the new root"
                 + (version.header().nonce() == original.header().nonce() ? "" : " and a new nonce")
                 + " into the header. This hash "
-                + (version.header().hasProofOfWork() ? "meets" : "misses") + " the target of the proof of work";
+                + (version.header().hasProofOfWork() ? "meets" : "misses") + " the target of the proof of work: "
+                + againstTarget(version.header());
+    }
+
+    /** The leading digits decide the comparison, but the pictures name a hash by its last digits. */
+    private static String againstTarget(BlockHeader header) {
+        String hash = header.hash().toString();
+        String target = header.target().digits();
+        int digits = Math.min(hash.length(), Strings.commonPrefix(hash, target).length() + LEADING_DIGITS);
+        return hash.substring(0, digits) + (header.hasProofOfWork() ? "… ≤ " : "… > ") + target.substring(0, digits)
+                + "…";
     }
 
     private static List<Integer> differences(List<?> before, List<?> after) {

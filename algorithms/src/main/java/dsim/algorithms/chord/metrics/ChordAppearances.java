@@ -225,7 +225,8 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             hops.add(mark.group("the latest lookup")
                     .path(mark.path().subList(0, hop + 1))
                     .news("hop " + hop + " towards " + key + ": from " + name(route.get(hop - 1)) + " to " + name(asked)
-                            + " (" + asked + ")" + reasonForHop(route.get(hop - 1), asked, lookup)));
+                            + " (" + asked + ")" + reasonForHop(route.get(hop - 1), asked, lookup)
+                            + (hop == lookup.path().size() ? reasonForEnd(asked, lookup) : "")));
         }
         mark = mark.stages(hops);
         changed.put(
@@ -240,6 +241,13 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                 .flatMap(member -> fingers.reasonForHop(member, to, lookup.id()))
                 .map(reason -> ", because " + reason)
                 .orElse(lookup.timeouts() > 0 ? ", the closest known member before the key that answers" : "");
+    }
+
+    private String reasonForEnd(Peer last, LookedUp lookup) {
+        return Optional.ofNullable(members.get(last.id()))
+                .flatMap(member -> lookup.owner().flatMap(owner -> fingers.reasonForEnd(member, owner, lookup.id())))
+                .map(reason -> ". " + reason)
+                .orElse("");
     }
 
     private static Optional<Peer> successor(Linked member) {

@@ -77,6 +77,17 @@ final class FingerTables implements TraceSink {
                 : Optional.empty();
     }
 
+    /** Says why a lookup ends at a member before the owner's predecessor; empty if the member's successors do not explain that. */
+    Optional<String> reasonForEnd(Linked member, Peer owner, BigInteger key) {
+        int place = member.successors().indexOf(owner);
+        return place < 1
+                ? Optional.empty()
+                : Optional.of(member.successors().get(place - 1))
+                        .filter(before -> config.format().space().isWithin(key, before.id(), owner.id()))
+                        .map(before -> "The key lies between "
+                                + member.self().address().name() + "'s successors " + before + " and " + owner);
+    }
+
     /** The same table with one line less. If a screen is too short for it, the far fingers remain, which lookups use most. */
     Answer brief(Linked member) {
         Table table = table(member, "", "finger of " + name(member.self()));

@@ -137,6 +137,11 @@ final class JoinWorking implements TraceSink {
         if (chosen.size() == wanted) {
             return rule;
         }
+        if (chosen.size() < wanted
+                && degrees.entrySet().stream()
+                        .allMatch(peer -> isChosen(peer.getKey()) || !attachment.hasRoom(peer.getValue()))) {
+            return rule + ". The other peers are full";
+        }
         return rule
                 + (chosen.size() > wanted
                         ? ". A choice that gave no new link was replaced"

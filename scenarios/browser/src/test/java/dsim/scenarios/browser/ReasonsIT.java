@@ -79,7 +79,23 @@ class ReasonsIT extends WithVisitor {
         reach(changed + " === '1110'", 1);
         reach("/rejects.*merkle root/.test(drawn().caption)", 1);
         reach(changed + " === '1111'", 6);
+        visitor.sees("drawn().caption.includes('9ff1… > 7fff…')");
         reach("/rejects block " + visitor.read(ROWS + "[3][2]") + ".*target/.test(drawn().caption)", 2);
+    }
+
+    /** The ring contains 33, 51 and 78, and each member knows two successors. So 33 knows the owner of 64 without asking 51. */
+    @Test
+    void aLookupSaysWhyItEndsEarly() throws IOException, InterruptedException {
+        visitor.open("run chord-lab");
+
+        reach("/key 64.*[(]33[)].* 51 and 78/.test(drawn().caption)", 30);
+    }
+
+    @Test
+    void aNewcomerSaysThatItsPeersAreFull() throws IOException, InterruptedException {
+        visitor.open("run gossip-lab --attach capped-random --most-links 2 --set expect=[]");
+
+        reach("/chooses 1 of 4.*full/.test(drawn().caption)", 15);
     }
 
     /** In the paper's figure, node 8 looks up key 54: 8 + 2^5 leads to 42, and 42 + 2^3 leads to 51. */
@@ -151,7 +167,8 @@ class ReasonsIT extends WithVisitor {
 
         assertEquals(
                 "true,false",
-                visitor.read("[...document.querySelectorAll('figure')].map(each => /triangle/.test(each.textContent))"));
+                visitor.read(
+                        "[...document.querySelectorAll('figure')].map(each => /triangle/.test(each.textContent))"));
     }
 
     @Test
