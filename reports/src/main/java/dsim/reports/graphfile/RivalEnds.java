@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class RivalEnds {
     /** Two names with the same ending, such as {@code node1_id,node2_id} or {@code sender,receiver}. */
-    private static final Pattern NAMES_OF_ENDS = Pattern.compile("id,parent(?:id)?|(?:(node|vertex|peer|user)(id|)[01a]"
+    private static final Pattern NAMES_OF_ENDS = Pattern.compile("(?:(node|vertex|peer|user)(id|)[01a]"
             + "|source|src|from|sender|parent|u)(?!port)(\\w*),"
             + "(?:\\1\\2[12b]|target|dst|dest|destination|to|receiver|recipient|child|v)\\3");
 
@@ -67,7 +67,7 @@ final class RivalEnds {
         if (width <= assumed.target() + 1 || hasNamesOfEnds(assumed)) {
             return Optional.empty();
         }
-        boolean behavesLikeNodes = !hasKey(assumed) && commonNodes(assumed) > 0;
+        boolean behavesLikeNodes = (!hasKey(assumed) || isParent(assumed.target())) && commonNodes(assumed) > 0;
         Optional<EndColumns> named =
                 rivals(assumed).filter(this::hasNamesOfEnds).findFirst();
         if (behavesLikeNodes) {
@@ -81,8 +81,10 @@ final class RivalEnds {
                 .filter(pair -> !hasKey(pair) || isId(assumed.source()))
                 .max(Comparator.comparing((EndColumns pair) -> !hasKey(pair)).thenComparingInt(this::commonNodes));
         // Two columns of long ids can both look like times.
-        boolean areUnlike = isAttribute(assumed.source()) != isAttribute(assumed.target());
-        if (rival.isPresent() && (areUnlike || hasKey(assumed) && !mayBeTree(assumed, rival.get()))) {
+        boolean isNoPairOfNodes = hasNameOfAttribute(assumed.source())
+                || hasNameOfAttribute(assumed.target())
+                || hasTimes(assumed.source()) != hasTimes(assumed.target());
+        if (rival.isPresent() && (isNoPairOfNodes || hasKey(assumed) && !mayBeTree(assumed, rival.get()))) {
             throw refusal(rival.get(), assumed);
         }
         return rival.or(() -> afterIds(assumed)).map(this::warning);
@@ -127,8 +129,12 @@ final class RivalEnds {
                 .anyMatch(names -> NAMES_OF_ENDS.matcher(names).matches());
     }
 
+    private boolean isParent(int column) {
+        return Cells.key(name(column)).matches("parent(id)?");
+    }
+
     private boolean isId(int column) {
-        return Cells.key(name(column)).matches("(edge|link)?id|nr|no|row|index");
+        return Cells.key(name(column)).matches("(edge|link)?id|nr|no");
     }
 
     /** Whether a column contains each value only once: the ids of edges, or the children in a tree. */
@@ -141,10 +147,17 @@ final class RivalEnds {
     }
 
     private boolean isAttribute(int column) {
-        return NAME_OF_ATTRIBUTE.matcher(Cells.key(name(column))).matches()
-                || table.sample().stream()
-                        .skip(1)
-                        .allMatch(row -> TIME.matcher(row.cell(column)).matches());
+        return hasNameOfAttribute(column) || hasTimes(column);
+    }
+
+    private boolean hasNameOfAttribute(int column) {
+        return NAME_OF_ATTRIBUTE.matcher(Cells.key(name(column))).matches();
+    }
+
+    private boolean hasTimes(int column) {
+        return table.sample().stream()
+                .skip(1)
+                .allMatch(row -> TIME.matcher(row.cell(column)).matches());
     }
 
     /** The number of values that occur in both columns; 0 if the values do not behave like nodes. */
