@@ -2,7 +2,6 @@ package dsim.scenarios.catalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
@@ -68,13 +67,13 @@ class ExchangeLessonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--crash=detector@9s", "--partition=detector@9s", "--latency=3s"})
-    void advisesNoLaterEndIfTheLineIsDown(String change) {
+    @CsvSource({"--crash=detector@9s, false", "--partition=detector@9s, false", "--latency=3s, true"})
+    void advisesNoLaterEndIfTheLineIsDown(String change, boolean isSlow) {
         Shell.Said said = Shell.in(directory)
                 .run("run", "arbitrage-slow-line", "--set=faults=[]", change, "--until=1min", "--brief");
 
         assertFalse(said.out().contains("--until"), said.out());
-        assertTrue(said.out().contains("gap"), said.out());
+        assertEquals(isSlow, said.out().contains("--silence-after"), said.out());
     }
 
     @Test

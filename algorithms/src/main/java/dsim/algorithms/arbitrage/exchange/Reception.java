@@ -125,10 +125,9 @@ public final class Reception implements TraceSink {
         List<String> missing = config.missingIn(priced);
         return ImmutableList.of(
                 priced.isEmpty()
-                        ? Answer.of(config.url().isPresent() ? "" : gapsInWords(listed), adviceOnSilence())
+                        ? Answer.of(adviceOnSilence())
                         : Answer.of(
                                 gapsInWords(listed),
-                                adviceOnSilence(),
                                 followed > priced.size()
                                         ? "The detector follows " + Numbers.counted(followed, "pair") + ", but "
                                                 + Numbers.grouped(followed - priced.size()) + " of them got no price."
@@ -169,7 +168,7 @@ public final class Reception implements TraceSink {
 
     private String adviceOnSilence() {
         return hasFallenSilent && config.url().isEmpty()
-                ? "If the line is only slow, raise --silence-after above its round trip."
+                ? "The connection fell silent before any price arrived. If the line is only slow, raise --silence-after above its round trip."
                 : "";
     }
 
