@@ -90,6 +90,16 @@ class SavedRunTest {
     }
 
     @Test
+    void aShortEndOfTheUserDoesNotHideAFurtherFault() {
+        dsim("run gcd-birthday-election --crash student1@28s --out first");
+        dsim("run first --set stop.at=30s --out saved");
+
+        assertEquals(
+                "fail",
+                json("run saved --partition student5@40s").get("verdict").asString());
+    }
+
+    @Test
     void gradeLeadsToTheFileOfASavedRun() {
         String saved = digest(RUN + " --out saved");
         String export = "export saved --format scenario --out assignment.yaml";

@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dsim.scenarios.cli.console.Console;
@@ -77,12 +78,24 @@ final class ExpandedOptions {
         }
         List<String> saved =
                 source.saved(nameOrFile).map(SavedScenario::settings).orElse(ImmutableList.of());
-        // The user's own settings come before the added faults, and the end that dsim has moved comes after them.
+        // An end that comes before all added faults is the user's own end.
         List<String> beforeFaults =
                 saved.stream().takeWhile(each -> !each.startsWith("faults[")).toList();
-        if (!changeTheEnd(set) && !changeTheEnd(beforeFaults)) {
-            laterStop = FaultPlan.laterStop(scenario, faults, changeTheEnd(saved) ? faultsOf(saved) : List.of());
+        if (!faults.isEmpty() && !changeTheEnd(set) && !changeTheEnd(beforeFaults)) {
+            laterStop = stopAfterAllFaults(saved).or(() -> FaultPlan.laterStop(scenario, faults));
         }
+    }
+
+    /** If dsim has moved a saved run's end for its faults, the end that it would have chosen for these and the new faults together. */
+    private Optional<String> stopAfterAllFaults(List<String> saved) {
+        return source.saved(nameOrFile).flatMap(SavedScenario::origin).flatMap(origin -> {
+            Tree.Mapping original = source.merged(origin, Overrides.none());
+            List<ShortFault> earlier = faultsOf(saved);
+            return FaultPlan.laterStop(original, earlier)
+                    .filter(saved::contains)
+                    .flatMap(moved ->
+                            FaultPlan.laterStop(original, ImmutableList.copyOf(Iterables.concat(earlier, faults))));
+        });
     }
 
     /** The faults that the settings of a saved run have added. */

@@ -87,12 +87,8 @@ final class FaultPlan {
                                 + ". To see how the fault affects requests, let it begin before " + text(last));
     }
 
-    /**
-     * The override that gives a run its usual length after these faults, so that the nodes can notice them and recover.
-     *
-     * @param earlier the faults for which the scenario's end has been moved already
-     */
-    static Optional<String> laterStop(Tree.Mapping scenario, List<ShortFault> faults, List<ShortFault> earlier) {
+    /** The override that gives a run its usual length after these faults, so that the nodes can notice them and recover. */
+    static Optional<String> laterStop(Tree.Mapping scenario, List<ShortFault> faults) {
         if (faults.isEmpty()
                 || !(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)
                 || stop.value("when").isPresent()) {
@@ -102,8 +98,7 @@ final class FaultPlan {
                 .filter(each -> stop.value(each).isPresent())
                 .findFirst()
                 .orElse("at-least");
-        Duration moved = lastEnd(earlier);
-        Duration over = Comparators.max(moved, lastEnd(faults));
+        Duration over = faults.stream().map(FaultPlan::end).reduce(Duration.ZERO, Comparators::max);
         try {
             List<Duration> ends = Splitter.on("..")
                     .trimResults()
@@ -116,7 +111,7 @@ final class FaultPlan {
                                     && fault.lasting().isEmpty());
             Duration least = awaitsMessage ? LASTING_PARTITION_MIN : Duration.ZERO;
             return Optional.of(ends.stream()
-                    .map(end -> text(over.plus(Comparators.max(end.minus(moved), least))))
+                    .map(end -> text(over.plus(Comparators.max(end, least))))
                     .collect(Collectors.joining("..", "stop." + key + "=", "")));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
@@ -172,10 +167,6 @@ final class FaultPlan {
 
     static Duration end(ShortFault fault) {
         return begin(fault).plus(ValueTypes.DURATION.parse(fault.lasting().orElse("0s")));
-    }
-
-    private static Duration lastEnd(List<ShortFault> faults) {
-        return faults.stream().map(FaultPlan::end).reduce(Duration.ZERO, Comparators::max);
     }
 
     static String text(Duration time) {

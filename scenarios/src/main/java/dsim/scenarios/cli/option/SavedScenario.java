@@ -12,9 +12,15 @@ import java.util.Optional;
  * @param settings the changes that the text contains, as values of {@code --set}
  * @param setAside the checks that these changes have removed
  * @param until the time at which {@code --until} has cut the saved run; the text does not contain this cut
+ * @param origin the shipped scenario or the file that the run was made from, if it still gives the same run
  */
 public record SavedScenario(
-        String name, String yaml, ImmutableList<String> settings, SetAside setAside, Optional<Duration> until) {
+        String name,
+        String yaml,
+        ImmutableList<String> settings,
+        SetAside setAside,
+        Optional<Duration> until,
+        Optional<String> origin) {
 
     /** Reads the saved run that an argument names. */
     public interface Finder {

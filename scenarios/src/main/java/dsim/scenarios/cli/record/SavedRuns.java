@@ -85,6 +85,7 @@ public final class SavedRuns implements SavedScenario.Finder {
                 yaml,
                 ImmutableList.of(),
                 SetAside.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -103,12 +104,15 @@ public final class SavedRuns implements SavedScenario.Finder {
                 run.reading().definition().flatMap(RequestedRun::tree).orElseThrow(),
                 path -> RecordExport.seenFrom(
                         console.directory(), run.directory().toAbsolutePath().resolve(path))));
+        String name = run.scenario().name();
+        Optional<String> written = asWritten(run, settings);
         return new SavedScenario(
-                run.scenario().name(),
-                asWritten(run, settings).orElse(definition),
+                name,
+                written.orElse(definition),
                 settings,
                 new SetAside(run.stored().setAside()),
-                until);
+                until,
+                written.map(any -> console.algorithms().scenarios().has(name) ? name : name + ".yaml"));
     }
 
     /**
