@@ -77,12 +77,12 @@ public final class Recorder implements StepSink, Closeable {
 
     @Override
     public void on(Step step) {
-        writeStep(StepJson.of(step));
+        writeStep(StepJson.of(step, Optional.empty()));
     }
 
     @Override
     public void onEnded(Step step, DisconnectCause cause) {
-        writeStep(StepJson.of(step, cause));
+        writeStep(StepJson.of(step, Optional.of(cause)));
     }
 
     private void writeStep(ImmutableMap<String, Object> step) {

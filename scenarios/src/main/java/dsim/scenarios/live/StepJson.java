@@ -87,7 +87,7 @@ final class StepJson {
         return type == Address.class ? "peer" : component.getName().equals("reason") ? "why" : component.getName();
     }
 
-    static ImmutableMap<String, Object> of(Step step) {
+    static ImmutableMap<String, Object> of(Step step, Optional<DisconnectCause> cause) {
         ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
         object.put(NODE, step.node()).put(AT, step.atNanos());
         object.put(INPUT, name(step.input().getClass()));
@@ -105,17 +105,16 @@ final class StepJson {
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
         }
+        cause.ifPresent(known -> putCause(object, known));
         step.clock().ifPresent(clock -> object.put(CLOCK, clock.toString()));
         return object.put(DOES, step.effects()).buildOrThrow();
     }
 
-    static ImmutableMap<String, Object> of(Step step, DisconnectCause cause) {
-        ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
-        object.putAll(of(step)).put(CAUSE, cause.kind().name()).put(DETAIL, cause.detail());
+    private static void putCause(ImmutableMap.Builder<String, Object> object, DisconnectCause cause) {
+        object.put(CAUSE, cause.kind().name()).put(DETAIL, cause.detail());
         if (!cause.retryAfter().isZero()) {
             object.put(RETRY_AFTER, cause.retryAfter().toSeconds());
         }
-        return object.buildOrThrow();
     }
 
     static Optional<DisconnectCause> cause(Map<?, ?> object) throws BrokenRecordException {

@@ -32,6 +32,6 @@ class StepJsonTest {
 
         Map<?, ?> object = JsonReader.object(line);
 
-        assertEquals(line, JsonPrinter.line(StepJson.of(StepJson.read(object))));
+        assertEquals(line, JsonPrinter.line(StepJson.of(StepJson.read(object), StepJson.cause(object))));
     }
 }
