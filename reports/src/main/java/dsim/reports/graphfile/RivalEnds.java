@@ -67,7 +67,10 @@ final class RivalEnds {
         if (width <= assumed.target() + 1 || hasNamesOfEnds(assumed)) {
             return Optional.empty();
         }
-        boolean behavesLikeNodes = (!hasKey(assumed) || isParent(assumed.target())) && commonNodes(assumed) > 0;
+        // In id,parent,child, the parent belongs to the third column.
+        boolean isTree = (isParent(assumed.source()) || isParent(assumed.target()))
+                && !hasNamesOfEnds(new EndColumns(assumed.target(), assumed.target() + 1));
+        boolean behavesLikeNodes = isTree || !hasKey(assumed) && commonNodes(assumed) > 0;
         Optional<EndColumns> named =
                 rivals(assumed).filter(this::hasNamesOfEnds).findFirst();
         if (behavesLikeNodes) {
@@ -92,8 +95,10 @@ final class RivalEnds {
 
     /** If the first column may number the edges, the next two columns could be the ends, whatever their values are. */
     private Optional<EndColumns> afterIds(EndColumns assumed) {
+        boolean mayBeId =
+                isId(assumed.source()) || Cells.key(name(assumed.source())).matches("row|index");
         return Optional.of(new EndColumns(assumed.target(), assumed.target() + 1))
-                .filter(pair -> isId(assumed.source()) && !repeats(assumed.source()) && !hasAttribute(pair));
+                .filter(pair -> mayBeId && !repeats(assumed.source()) && !hasAttribute(pair));
     }
 
     /** Whether the first columns may be children and their parents, which are followed by one weight or by the rival's two columns. */
