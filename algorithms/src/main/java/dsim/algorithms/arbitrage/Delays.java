@@ -64,8 +64,8 @@ final class Delays implements ReportObserver {
         final Map<MarketHistory.Find, Long> finds = new LinkedHashMap<>();
         int row;
 
-        /** Whether the detector has crashed or lost its connection since the last prices arrived. */
-        boolean isCutOff;
+        /** Whether no prices have arrived since the detector started or lost its connection. */
+        boolean isCutOff = true;
 
         View(MarketHistory market) {
             this.market = market;

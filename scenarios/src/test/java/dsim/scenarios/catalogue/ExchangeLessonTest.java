@@ -67,7 +67,12 @@ class ExchangeLessonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--crash=detector@9s, false", "--partition=detector@9s, false", "--latency=3s, true"})
+    @CsvSource({
+        "--crash=detector@9s, false",
+        "--partition=detector@9s, false",
+        "--loss=100%, false",
+        "--latency=3s, true"
+    })
     void advisesNoLaterEndIfTheLineIsDown(String change, boolean isSlow) {
         Shell.Said said = Shell.in(directory)
                 .run("run", "arbitrage-slow-line", "--set=faults=[]", change, "--until=1min", "--brief");
