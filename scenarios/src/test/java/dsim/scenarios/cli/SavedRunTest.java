@@ -77,6 +77,7 @@ class SavedRunTest {
         "bully-leader-crash, --set stop.at=60s, --crash p2@30s",
         "bully-leader-crash, --set stop.at=60s --crash p1@40s, --crash p2@50s",
         "gcd-birthday-election, --partition student1@20s, --crash student2@25s",
+        "gcd-birthday-election, --set stop.starts-by=10s, --crash student2@40s",
         "gcd-birthday-election, --crash student2@25s, --partition student1@20s",
     })
     void aFurtherFaultGivesTheRunOfTheWholeCommand(String scenario, String first, String further) {
@@ -97,6 +98,16 @@ class SavedRunTest {
         assertEquals(
                 "fail",
                 json("run saved --partition student5@40s").get("verdict").asString());
+    }
+
+    @Test
+    void aFurtherFaultDoesNotShortenTheRunOfTheUser() {
+        dsim("run gcd-birthday-election --crash student1@28s --out first");
+        dsim("run first --set stop.at=200s --out saved");
+
+        assertEquals(
+                240_000_000_000L,
+                json("run saved --crash student2@40s").get("virtualNanos").asLong());
     }
 
     @Test

@@ -88,11 +88,13 @@ final class ExpandedOptions {
 
     /** If dsim has moved a saved run's end for its faults, the end that it would have chosen for these and the new faults together. */
     private Optional<String> stopAfterAllFaults(List<String> saved) {
+        List<String> ends =
+                saved.stream().filter(ExpandedOptions::changesTheEnd).toList();
         return source.saved(nameOrFile).flatMap(SavedScenario::origin).flatMap(origin -> {
             Tree.Mapping original = source.merged(origin, Overrides.none());
             List<ShortFault> earlier = faultsOf(saved);
             return FaultPlan.laterStop(original, earlier)
-                    .filter(saved::contains)
+                    .filter(moved -> ends.equals(List.of(moved)))
                     .flatMap(moved ->
                             FaultPlan.laterStop(original, ImmutableList.copyOf(Iterables.concat(earlier, faults))));
         });
@@ -108,8 +110,12 @@ final class ExpandedOptions {
     }
 
     static boolean changeTheEnd(List<String> settings) {
-        return settings.stream()
-                .anyMatch(each -> contains("stop", pathOf(each)) && !each.startsWith("stop.max-events"));
+        return settings.stream().anyMatch(ExpandedOptions::changesTheEnd);
+    }
+
+    private static boolean changesTheEnd(String setting) {
+        return contains("stop", pathOf(setting))
+                && !pathOf(setting).matches("stop\\.(max-events|starts-by|round-trips)");
     }
 
     Tree.Mapping merged(List<String> settings) {
