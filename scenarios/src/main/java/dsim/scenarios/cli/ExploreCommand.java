@@ -173,7 +173,7 @@ final class ExploreCommand implements Callable<Integer> {
 
     private ImmutableList<Seed> seeds(Scenario scenario) {
         return seeds.text()
-                .map(text -> OptionValues.seeds(text, SEEDS_MAX))
+                .map(text -> OptionValues.seeds(console, text, SEEDS_MAX))
                 .map(range -> LongStream.range(0, range.seeds())
                         .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                         .collect(ImmutableList.toImmutableList()))

@@ -124,7 +124,7 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        Sweep range = OptionValues.seeds(seeds.text().orElse("1..20"), SEEDS_MAX);
+        Sweep range = OptionValues.seeds(console, seeds.text().orElse("1..20"), SEEDS_MAX);
         ImmutableList<Seed> all = LongStream.range(0, range.seeds())
                 .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
                 .collect(ImmutableList.toImmutableList());
@@ -217,7 +217,7 @@ final class GradeCommand implements Callable<Integer> {
         classList.ifPresent(list -> words.addAll(List.of("--class", list)));
         Iterables.concat(set.values(), mark.submission().plan().settings())
                 .forEach(setting -> words.addAll(List.of("--set", setting)));
-        words.addAll(List.of("--seeds", seed.toString()));
+        words.addAll(List.of("--seeds", seed + ".." + seed));
         if (mark.variations().isEmpty()) {
             words.add("--no-variations");
         }

@@ -114,7 +114,7 @@ final class HuntCommand implements Callable<Integer> {
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
         Sweep range = OptionValues.seeds(
-                seeds.text().orElse(time.text().isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
+                console, seeds.text().orElse(time.text().isPresent() ? ALL_SEEDS : usual), ManyRunsOptions.RUNS_MAX);
         ScenarioDraft draft = search.draft(reading);
         Hunt hunt = new Hunt(
                 draft.compile().orElseThrow(),

@@ -14,6 +14,7 @@ import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.ParamOption;
 import dsim.scenarios.cli.option.RecordOptions;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.SingleSeed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -80,6 +81,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         try (Interruption interruption = new Interruption(console)) {
             StudyTrials trials =
                     new StudyTrials(console, spec.commandLine().getParseResult(), files, graph, threads, interruption);
+            SingleSeed.warn(console, trials.argument("--seeds"));
             try {
                 Document report = study.report().apply(given, trials);
                 files.print(console, report);
@@ -102,7 +104,8 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                 .with(ImmutableList.<String>builder()
                         .add("measure", study.word())
                         .addAll(graph.words())
-                        .addAll(options.words(spec.commandLine().getParseResult()))
+                        .addAll(SingleSeed.asRange(
+                                options.words(spec.commandLine().getParseResult())))
                         .build());
     }
 }

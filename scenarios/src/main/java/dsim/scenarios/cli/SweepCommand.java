@@ -22,6 +22,7 @@ import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.option.SingleSeed;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.record.ProgramConsent;
@@ -244,7 +245,7 @@ final class SweepCommand implements Callable<Integer> {
             return own.get();
         }
         return OptionValues.seeds(
-                seeds.text().orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
+                console, seeds.text().orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
     }
 
     private Optional<SweepPlan.Target> target(Scenario scenario, long seedCount) {
@@ -371,6 +372,7 @@ final class SweepCommand implements Callable<Integer> {
         seedsFrom.ifPresent(given -> arguments.add("--seeds-from", given));
         column.ifPresent(given -> arguments.add("--column", given));
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));
-        return arguments.addAll(common(changed.get().argumentsOfSweep())).build();
+        return SingleSeed.asRange(
+                arguments.addAll(common(changed.get().argumentsOfSweep())).build());
     }
 }

@@ -134,7 +134,7 @@ public final class HuntReport {
         return Document.of(
                 "Hunt in " + result.hunt().scenario().name(),
                 isInterrupted && verdict != Status.FAIL ? Status.INCONCLUSIVE : verdict,
-                summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : moreSeeds()),
+                summary(isInterrupted) + (isInterrupted ? "; interrupted before the end" : ""),
                 ImmutableList.<Section>builder()
                         .addAll(failure)
                         .addAll(all.build())
@@ -212,14 +212,6 @@ public final class HuntReport {
                 : " (" + percent(rate.share()) + " %, 95 % CI " + percent(rate.low()) + " to " + percent(rate.high())
                         + " %)";
         return passed + interval + ", first: seed " + result.firstFailing().orElseThrow();
-    }
-
-    /** For a user who took the one seed of {@code --seeds 30} for a count. */
-    private String moreSeeds() {
-        long seed = result.hunt().firstSeed().value();
-        return result.hunt().seeds() == 1 && seed > 1 && result.failures().isEmpty()
-                ? "; for " + Numbers.grouped(seed) + " seeds, write --seeds 1.." + seed
-                : "";
     }
 
     private Facts typicalRun() {

@@ -268,8 +268,7 @@ public final class SweepReport {
                         SweepNotes.missing(
                                 result.plan(),
                                 points,
-                                shown.stream().limit(BRIEF_METRICS_MAX).toList()),
-                        result.plan().seeds().hint())
+                                shown.stream().limit(BRIEF_METRICS_MAX).toList()))
                 .showing(means.leading(StrictMath.max(1, paths().size())).build());
         return result.outcome() == Status.PASS
                 ? SweepFailures.warnings(judged).map(answer::showing).orElse(answer)

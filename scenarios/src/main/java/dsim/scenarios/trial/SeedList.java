@@ -1,7 +1,6 @@
 package dsim.scenarios.trial;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.document.Numbers;
 import dsim.random.Seed;
 
 /**
@@ -40,14 +39,6 @@ public record SeedList(Seed first, long size, ImmutableMap<Seed, String> given) 
     /** The source text of a seed. */
     public String text(Seed seed) {
         return given.getOrDefault(seed, seed.toString());
-    }
-
-    /** For readers who took a single number for a count, a sentence on how to get so many seeds; otherwise empty. */
-    public String hint() {
-        return size == 1 && given.isEmpty() && first.value() > 1
-                ? "This is the one seed " + first + ". For " + Numbers.grouped(first.value())
-                        + " seeds, write --seeds 1.." + first + "."
-                : "";
     }
 
     /** The seeds in short, such as {@code 1..30}. */

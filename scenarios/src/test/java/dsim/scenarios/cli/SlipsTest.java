@@ -95,9 +95,29 @@ class SlipsTest {
         assertTrue(said.err().endsWith("  " + remedy + "\n"), said.err());
     }
 
-    @Test
-    void saysHowToGetManySeeds() {
-        run("sweep bully-leader-crash --seeds 1000").assertSays(ExitCode.OK, "write --seeds 1..1000");
+    @ParameterizedTest
+    @CsvSource({
+        "sweep lab.yaml",
+        "hunt lab.yaml",
+        "explore lab.yaml",
+        "measure alpha --rules uniform --sizes 10",
+        "measure elections --sizes 3 --loss 1%"
+    })
+    void saysHowToGetManySeeds(String command) throws IOException {
+        Files.writeString(directory.resolve("lab.yaml"), SCENARIO + "expect: [{finally: leader-agreed}]");
+
+        Shell.Said count = run(command + " --seeds 20");
+        Shell.Said range = run(command + " --seeds 20..20");
+
+        assertTrue(count.complaints().contains("--seeds 1..20"), count.err());
+        assertFalse((range.out() + range.err()).contains("1..20"), range.err());
+        assertEquals(range.exitCode(), count.exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--seeds 20, --seeds 1..20", "--seeds=20, --seeds=1..20", "--seeds 5..20, --seeds 5..20"})
+    void advisesARangeOfSeeds(String given, String advised) {
+        run("run bully-leader-crash " + given).assertSays(ExitCode.USAGE, "sweep bully-leader-crash " + advised);
     }
 
     /** Cut at 0, the mean is μ Φ(μ/σ) + σ φ(μ/σ) = 5.07 ms. */

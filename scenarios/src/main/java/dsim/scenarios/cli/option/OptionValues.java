@@ -57,7 +57,7 @@ public final class OptionValues {
      * @param most the maximum number of seeds
      * @throws UsageException if the text is invalid, or the range too large
      */
-    public static Sweep seeds(String text, long most) {
+    public static Sweep seeds(Console console, String text, long most) {
         Sweep range;
         try {
             range = Sweep.ofSeeds(text);
@@ -67,6 +67,7 @@ public final class OptionValues {
         if (range.seeds() > most) {
             throw new UsageException("--seeds " + text + ": at most " + most);
         }
+        SingleSeed.warn(console, text);
         return range;
     }
 

@@ -110,7 +110,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
 
         return suggester
                 .mend(meant, arguments)
-                .map(words -> console.call().with(ImmutableList.copyOf(words)).toString());
+                .map(words -> console.call().with(SingleSeed.asCount(words)).toString());
     }
 
     private static String unknownOptions(List<String> unknown, Collection<String> known) {
