@@ -84,7 +84,7 @@ public final class LiveRunReport {
     public Document document(long wallMillis, Optional<SpaceTime> diagram, ProgressListener progress) {
         Optional<Document> own = ownReport(progress);
         Document ofRun = runReport()
-                .sections(own.isPresent() ? ImmutableList.of() : sectionsOfCommand())
+                .sections(own.isPresent() ? ImmutableList.of() : observer.sections())
                 .diagram(diagram)
                 .wallMillis(wallMillis)
                 .document();
@@ -102,23 +102,10 @@ public final class LiveRunReport {
     }
 
     private Optional<Document> ownReport(ProgressListener progress) {
-        if (observer.failure().isPresent() || (isTruncated && !observer.isDone())) {
+        if (observer.failure().isPresent()) {
             return Optional.empty();
         }
         return world == RunReport.World.LIVE ? observer.report(progress) : observer.replayedReport(progress);
-    }
-
-    /** The answer of a command is about the end of its run, which a truncated recording lacks. */
-    private ImmutableList<Section> sectionsOfCommand() {
-        return isTruncated
-                ? ImmutableList.<Section>builder()
-                        .addAll(Iterables.filter(observer.sections(), section -> !(section instanceof Answer)))
-                        .add(
-                                hasUsersChecks
-                                        ? Answer.of()
-                                        : Answer.of("The recording does not show how this command has ended."))
-                        .build()
-                : observer.sections();
     }
 
     private RunReport runReport() {
@@ -208,7 +195,13 @@ public final class LiveRunReport {
                         + " were over, which may be why it fails. Run it for longer.");
     }
 
-    private Document withoutVerdict(Document report) {
+    /** The report of a truncated recording reads as if the run had been stopped there, but nobody knows how the run went on. */
+    private Document withoutVerdict(Document ofPart) {
+        Document report = answering(
+                ofPart,
+                observer.failure().isPresent()
+                        ? "The recording ends before the command has its result."
+                        : "This answer covers only the recorded part of the run.");
         String summary = "no verdict, because the recording ends at "
                 + RunReport.time(result.run().virtualNanos());
         return new Document(

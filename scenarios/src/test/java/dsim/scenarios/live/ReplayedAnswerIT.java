@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -164,6 +165,32 @@ class ReplayedAnswerIT {
                 "run.rec");
 
         assertEquals("5", report.at("/overrides/seed").asString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "arbitrage",
+                "arbitrage-kraken",
+                "berkeley",
+                "bitcoin",
+                "bully",
+                "chord",
+                "chord-get",
+                "cristian",
+                "gcd",
+                "gossip-peer",
+                "gossip-seed",
+                "torrent-fetch"
+            })
+    void evenIfTheRecordingLacksItsEnd(String command) throws IOException {
+        List<String> lines = Files.readAllLines(
+                Path.of("src/test/resources/releases/0.12.0/recordings", "live-" + command + ".rec"));
+        Files.write(directory.resolve("whole.rec"), lines);
+        Files.write(directory.resolve("cut.rec"), lines.subList(0, lines.size() - 1));
+
+        assertEquals(
+                replay("whole.rec").requiredAt("/answer/0"), replay("cut.rec").requiredAt("/answer/0"));
     }
 
     @Test
