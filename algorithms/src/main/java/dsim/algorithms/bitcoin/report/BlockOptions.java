@@ -75,7 +75,7 @@ public record BlockOptions(
      * three, because a seed can be down for days. Source: Bitcoin Core, {@code kernel/chainparams.cpp}.
      */
     static final ImmutableList<String> DNS_SEEDS =
-            ImmutableList.of("x9.seed.bitcoin.sipa.be", "x9.dnsseed.bluematt.me", "x9.seed.mainnet.achownodes.xyz");
+            ImmutableList.of("x9.seed.btc.petertodd.net", "x9.dnsseed.bluematt.me", "x9.seed.mainnet.achownodes.xyz");
 
     static final String SUBMIT_NEEDS_NODE = "dsim submits blocks only to a node that you name: give its HOST:PORT";
 
