@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Writes the recording of a live run. Each step is passed to the operating system before the next one, so the recording
@@ -33,6 +34,7 @@ public final class Recorder implements StepSink, Closeable {
     private ImmutableMap<String, String> options = ImmutableMap.of();
     private ScenarioChanges changes = ScenarioChanges.NONE;
     private Optional<ObserverClock> clock = Optional.empty();
+    private Consumer<String> onStop = why -> {};
     private long bytes;
     private long steps;
     private boolean hasFailed;
@@ -54,6 +56,12 @@ public final class Recorder implements StepSink, Closeable {
      */
     public static Recorder in(Path file, long limitBytes, String fingerprint) throws IOException {
         return new Recorder(file, limitBytes, fingerprint);
+    }
+
+    /** Sets who is told, with the reason, at the moment when recording stops before the end of the run. */
+    public void onStop(Consumer<String> listener) {
+        onStop = listener;
+        stopped.ifPresent(listener);
     }
 
     /** Writes the header. */
@@ -99,6 +107,7 @@ public final class Recorder implements StepSink, Closeable {
 
     /** Writes how the run ended. */
     void end(LiveResult result) {
+        onStop = why -> {}; // the report follows at once
         if (stopped.isEmpty()) {
             String last = JsonPrinter.line(ImmutableMap.of(
                     "ended",
@@ -119,7 +128,7 @@ public final class Recorder implements StepSink, Closeable {
     private void write(String text) {
         byte[] line = (text + "\n").getBytes(StandardCharsets.UTF_8);
         if (bytes + line.length > limitBytes) {
-            stopped = Optional.of("the file reached its limit of " + limitBytes + " bytes");
+            stop("the file reached its limit of " + limitBytes + " bytes");
             return;
         }
         try {
@@ -128,8 +137,13 @@ public final class Recorder implements StepSink, Closeable {
             hash.add(text);
         } catch (IOException e) {
             hasFailed = true;
-            stopped = Optional.of("the file could not be written: " + e.getMessage());
+            stop("the file could not be written: " + e.getMessage());
         }
+    }
+
+    private void stop(String why) {
+        stopped = Optional.of(why);
+        onStop.accept(why);
     }
 
     /** Whether the recording is incomplete because the file could not be written. Reaching the limit is no failure. */
@@ -156,7 +170,7 @@ public final class Recorder implements StepSink, Closeable {
     @Override
     public void close() throws IOException {
         out.close();
-        if (isLost()) {
+        if (bytes == 0) {
             Files.deleteIfExists(file); // it would block the next try
         }
     }

@@ -137,7 +137,10 @@ class RecordingIT {
     void stopsAtItsSizeLimitWithoutStoppingTheRun() throws IOException {
         String line = "live run few.yaml --record short.rec --record-limit 1536B --set expect=[]";
 
-        Shell.Said said = Shell.in(directory).runUntil("p3 answers OK to p1", line.split(" ", -1));
+        Shell.Said said = Shell.in(directory)
+                .start(line.split(" ", -1))
+                .prints("recording has stopped", "p3 answers OK to p1")
+                .stop();
 
         assertEquals(ExitCode.OK, said.exitCode(), said.out());
         assertTrue(said.out().contains("recording stopped: the file reached its limit of 1536 bytes"), said.out());
@@ -173,5 +176,14 @@ class RecordingIT {
 
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertEquals("dsim: the file 'few.yaml' already exists: choose another name, or remove it\n", said.err());
+    }
+
+    @Test
+    void isNotReplacedIfItHasData() throws IOException {
+        Shell.in(directory)
+                .run("live", "run", "few.yaml", "--record", "few.rec")
+                .assertSays(ExitCode.USAGE);
+
+        assertEquals(recorded, Files.readString(directory.resolve("few.rec")));
     }
 }

@@ -1,5 +1,7 @@
 package dsim.scenarios.live;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
@@ -66,10 +68,31 @@ class WithoutResultIT {
                 "torrent-seed x.torrent --dir .",
                 "uppercase SERVER text"
             })
-    void failAtASilentServer(String command) throws IOException {
+    void failAtASilentServerAndCanBeRepeated(String command) throws IOException {
         try (ServerSocket silent = server()) {
-            live(command + " --for 100ms", silent).assertSays(ExitCode.UNREACHABLE);
+            live(command + " --for 100ms --record x.rec", silent).assertSays(ExitCode.UNREACHABLE);
+            live(command + " --for 1ms --record x.rec", silent).assertSays(ExitCode.UNREACHABLE);
         }
+    }
+
+    @Test
+    void replaceNoRecordingOfAnotherCommandOrOfARunningCommand() throws IOException {
+        try (ServerSocket silent = server()) {
+            String command = "gcd SERVER --gcd-within 5min --record x.rec";
+            try (Running first = Shell.in(directory).start(words(command, silent))) {
+                first.records(directory.resolve("x.rec"), "\"input\"");
+                live(command, silent).assertSays(ExitCode.USAGE);
+            }
+            live("cristian SERVER --record x.rec", silent).assertSays(ExitCode.USAGE);
+        }
+    }
+
+    @Test
+    void leaveNoRecordingIfThePortIsTaken() throws IOException {
+        try (ServerSocket taken = server()) {
+            live("gossip-seed --listen SERVER --record x.rec", taken).assertSays(ExitCode.UNREACHABLE);
+        }
+        assertFalse(Files.exists(directory.resolve("x.rec")));
     }
 
     /** For some clients the answer is malformed, for others the beginning of a message. */

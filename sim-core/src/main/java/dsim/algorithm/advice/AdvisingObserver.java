@@ -64,6 +64,11 @@ public interface AdvisingObserver extends LiveObserver {
         return ImmutableList.of();
     }
 
+    /** The options with which {@code dsim run} teaches more about the recording of this run. If there are none, dsim suggests no run. */
+    default ImmutableList<String> experiment() {
+        return ImmutableList.of();
+    }
+
     /** Whether the {@link #failure} is a mistake on the command line that only the server could reveal. The exit code is then 2. */
     default boolean isUsageError() {
         return false;

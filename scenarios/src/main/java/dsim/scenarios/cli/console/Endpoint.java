@@ -9,11 +9,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,7 +17,7 @@ import java.util.stream.Stream;
 public final class Endpoint {
 
     public static final String LOOPBACK = "127.0.0.1";
-    private static final int LOOKUPS_AT_ONCE = 8;
+
     private static final Pattern PORT = Pattern.compile("[0-9]{1,9}");
 
     private Endpoint() {}
@@ -95,29 +91,7 @@ public final class Endpoint {
         return "no route to " + peer + (ips(peer).isEmpty() ? ": unknown host" : ": the network is unreachable");
     }
 
-    /** The addresses of all peers, in order and each once. The names are looked up side by side, because a dead name server takes long. */
-    public static ImmutableList<Address> everyAddress(List<Address> peers) {
-        ExecutorService threads = Executors.newFixedThreadPool(LOOKUPS_AT_ONCE);
-        try {
-            List<CompletableFuture<ImmutableList<Address>>> lookups = peers.stream()
-                    .map(peer -> CompletableFuture.supplyAsync(() -> everyAddress(peer), threads))
-                    .toList();
-            return lookups.stream()
-                    .flatMap(lookup -> lookup.join().stream())
-                    .distinct()
-                    .collect(ImmutableList.toImmutableList());
-        } finally {
-            threads.shutdown();
-        }
-    }
-
-    /** The IP addresses of a name that has several; else the peer as it is given. */
-    private static ImmutableList<Address> everyAddress(Address peer) {
-        ImmutableList<Address> ips = ips(peer);
-        return ips.size() > 1 ? ips : ImmutableList.of(peer);
-    }
-
-    private static ImmutableList<Address> ips(Address peer) {
+    static ImmutableList<Address> ips(Address peer) {
         try {
             return Stream.of(InetAddress.getAllByName(peer.host()))
                     .map(host -> Address.of(InetAddresses.toAddrString(host), peer.port()))

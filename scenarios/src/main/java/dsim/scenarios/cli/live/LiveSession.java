@@ -72,6 +72,7 @@ final class LiveSession {
     private ImmutableMap<String, String> modeOptions = ImmutableMap.of();
 
     private boolean hasUsersChecks;
+    private boolean isAnnounced;
     private Optional<Command> next = Optional.empty();
     private LiveObserver observer = event -> {};
     private Consumer<LiveRun> setup = run -> {};
@@ -99,6 +100,27 @@ final class LiveSession {
     LiveSession note(String sentence) {
         note = Optional.of(sentence);
         return this;
+    }
+
+    /** Prints the title and the observer's note ahead of the run, so that the screen is not blank during a slow preparation. */
+    void announce(String name, long seed, String sentence) {
+        if (files.isJson()) {
+            console.report(sentence);
+        } else {
+            PlainText text = heading(name, Long.toUnsignedString(seed));
+            text.paragraph("note", sentence);
+            console.out().print(text);
+            console.out().flush();
+        }
+        isAnnounced = true;
+    }
+
+    private PlainText heading(String name, String seed) {
+        PlainText text = new PlainText(console.screen().width());
+        if (retry.isEmpty() && !isAnnounced) { // before a retry, the first attempt has printed the title
+            text.line("LIVE " + name + ", seed " + seed);
+        }
+        return text;
     }
 
     /** Sets the observer of the run; see {@link LiveRun#listener} for the names of nodes. */
@@ -159,13 +181,17 @@ final class LiveSession {
      */
     int run(LivePlan plan, Optional<Duration> atMost) {
         files.check(console);
-        Optional<Recorder> recorder = options.recorder(console);
+        Optional<Recorder> recorder = options.recorder(console, plan);
         recorder.ifPresent(file -> file.describe(modeOptions, changes));
         recorder.ifPresent(file -> observerClock.ifPresent(file::follow));
         Optional<LogFile> log = options.logFile(console);
         Interruption interruption = new Interruption(console);
         try (Percent progress = new Percent(console, "percent", 100);
                 LiveRun run = LiveRun.open(plan, console.algorithms(), recorder, BuildVersion.number())) {
+            recorder.ifPresent(file -> file.onStop(why -> {
+                progress.clear();
+                console.report("recording has stopped, because " + why + ". The run continues");
+            }));
             setup.accept(run);
             run.listener(observer).listener(event -> {
                 if (observer.isDone()) {
@@ -314,15 +340,13 @@ final class LiveSession {
         Map<String, Address> listening = Maps.filterValues(run.addresses(), address -> address.port() != 0);
         if (files.isJson()) {
             listening.forEach((node, address) -> console.report(node + " at " + address));
-            observer.note().ifPresent(console::report);
+            observer.note().filter(any -> !isAnnounced).ifPresent(console::report);
             return;
         }
-        PlainText text = new PlainText(console.screen().width());
-        if (retry.isEmpty()) { // the first attempt has printed the title
-            text.line("LIVE " + plan.name() + ", seed " + run.scenario().seed());
-        }
+        PlainText text = heading(plan.name(), run.scenario().seed().toString());
         listening.forEach((node, address) -> text.line("  " + node + " at " + address));
-        text.paragraph("note", note.or(observer::note).orElse(""));
+        text.paragraph(
+                "note", note.or(observer::note).filter(any -> !isAnnounced).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
         Narration narration = new Narration(run.scenario(), console)
@@ -366,9 +390,18 @@ final class LiveSession {
                 .orElse(report);
         return recorder.filter(file -> !file.isLost())
                 .map(file -> noted.with(Facts.of("", "", Facts.fact("record", file.says())))
-                        .withNext(Iterables.concat(
-                                report.next(), List.of(console.call().with("replay", options.recordName())))))
+                        .withNext(Iterables.concat(report.next(), usesOfRecording())))
                 .orElse(noted);
+    }
+
+    private List<Command> usesOfRecording() {
+        Command replay = console.call().with("replay", options.recordName());
+        ImmutableList<String> changed = adviser().experiment();
+        ImmutableList<String> run = ImmutableList.<String>builder()
+                .add("run", options.recordName())
+                .addAll(changed)
+                .build();
+        return changed.isEmpty() ? List.of(replay) : List.of(console.call().with(run), replay);
     }
 
     private static Document withLimit(Recorder recorder, Document report) {

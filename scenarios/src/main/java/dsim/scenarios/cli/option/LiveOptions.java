@@ -6,10 +6,14 @@ import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.LogFile;
 import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.live.FailedAttempt;
+import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.Recorder;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.stored.Build;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -50,18 +54,22 @@ public final class LiveOptions {
     }
 
     /**
-     * Creates the file of the recording, if one is requested.
+     * Creates the file of the recording, if one is requested. It replaces a {@link FailedAttempt} at the same plan.
      *
-     * @throws UsageException if the file exists, or cannot be written
+     * @throws UsageException if any other file has its name, or if it cannot be written
      */
-    public Optional<Recorder> recorder(Console console) {
+    public Optional<Recorder> recorder(Console console, LivePlan plan) {
         long limit = OptionValues.value("--record-limit", ValueTypes.atLeast(ValueTypes.SIZE, "1KiB"), recordLimit);
+        logFile.ifPresent(file -> ResultFile.at(console, file)); // a refusal must leave no empty recording behind
         return record.map(file -> {
             try {
-                return Recorder.in(
-                        console.directory().resolve(file),
-                        limit,
-                        CodeFingerprint.of(console.algorithms()).fingerprint());
+                Path path = console.directory().resolve(file);
+                Build build = CodeFingerprint.of(console.algorithms());
+                if (FailedAttempt.isIn(path, plan, build) && !ResultFile.isReadOnly(path)) {
+                    Files.delete(path);
+                    console.report("replacing '" + file + "', the recording of an attempt that reached nobody");
+                }
+                return Recorder.in(path, limit, build.fingerprint());
             } catch (FileAlreadyExistsException e) {
                 throw new UsageException("the file '" + file + "' already exists: choose another name, or remove it");
             } catch (IOException e) {

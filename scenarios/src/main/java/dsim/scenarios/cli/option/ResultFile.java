@@ -82,7 +82,7 @@ public final class ResultFile {
             if (console.inputs().contain(file, console.directory(), true)
                     || console.inputs().isCodeOfAProgram(file)) {
                 throw refusal("is also an input of this command");
-            } else if (isReadOnly()) {
+            } else if (isReadOnly(file)) {
                 throw refusal("is read-only");
             } else if (StoredRuns.isStoredRun(file)) {
                 throw refusal("contains a stored run");
@@ -93,7 +93,7 @@ public final class ResultFile {
     }
 
     /** Root may write to any file, so the permissions themselves count too. */
-    private boolean isReadOnly() {
+    static boolean isReadOnly(Path file) {
         try {
             return !Files.isWritable(file)
                     || !PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
@@ -115,7 +115,7 @@ public final class ResultFile {
     boolean isTakenUnless(Predicate<byte[]> mayGo) {
         return Files.exists(file)
                 && (console.inputs().contain(file, console.directory(), false)
-                        || isReadOnly()
+                        || isReadOnly(file)
                         || content().filter(mayGo).isEmpty());
     }
 
