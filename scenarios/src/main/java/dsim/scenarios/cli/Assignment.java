@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
 import dsim.algorithms.bitcoin.peer.MainBlocks;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.LiveMode;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.live.AlgorithmCommand;
 import dsim.scenarios.cli.live.LiveRunCommand;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.workspace.UsageException;
 import java.util.Comparator;
 import picocli.CommandLine;
 

@@ -6,7 +6,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dsim.scenarios.cli;
 
 import com.google.common.io.Resources;
-import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.workspace.BuildVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Suggestions;
 import java.nio.file.Path;
 import java.util.List;

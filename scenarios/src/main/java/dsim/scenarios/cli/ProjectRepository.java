@@ -1,6 +1,6 @@
 package dsim.scenarios.cli;
 
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

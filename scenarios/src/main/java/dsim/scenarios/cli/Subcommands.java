@@ -1,7 +1,7 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -3,8 +3,8 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.testkit.Shell;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.scenarios.workspace.BuildVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

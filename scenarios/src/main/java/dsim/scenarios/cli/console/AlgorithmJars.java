@@ -4,6 +4,8 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.workspace.Invocation;
+import dsim.scenarios.workspace.UsageException;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;

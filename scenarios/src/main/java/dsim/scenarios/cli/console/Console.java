@@ -1,15 +1,24 @@
 package dsim.scenarios.cli.console;
 
+import com.google.common.base.Strings;
 import com.google.common.base.Ticker;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.document.Document;
 import dsim.reports.print.PlainText;
 import dsim.reports.print.TextPrinter;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.workspace.Inputs;
+import dsim.scenarios.workspace.Invocation;
+import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.Diagnostic;
+import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The environment of a command: streams, clock, working directory and available algorithms.
@@ -37,7 +46,8 @@ public record Console(
         Invocation call,
         AlgorithmRegistry algorithms,
         Inputs inputs,
-        PrintWriter data) {
+        PrintWriter data)
+        implements Workspace {
 
     /** The indentation of continuation lines. */
     private static final int INDENT = 6;
@@ -67,7 +77,7 @@ public record Console(
                 Ticker.systemTicker(),
                 Path.of(""),
                 environment,
-                Invocation.ofProcess(),
+                invocationOfProcess(),
                 AlgorithmRegistry.ofClassPath(),
                 new Inputs());
     }
@@ -141,7 +151,32 @@ public record Console(
     }
 
     /** Prints a message to standard error. Line breaks are escaped, so that untrusted text cannot forge a message. */
+    @Override
     public void report(String sentence) {
         PlainText.folded("dsim: " + sentence, INDENT, screen.width()).forEach(err::println);
+    }
+
+    /** The invocation of this process: by the launcher, from the jar, or by Maven. */
+    private static Invocation invocationOfProcess() {
+        String launcher = System.getProperty("dsim.program");
+        if (launcher != null) {
+            return new Invocation(ImmutableList.of(launcher), false, ImmutableList.of());
+        }
+        String argumentFile = System.getProperty("dsim.argument-file"); // of a failed @SimTest
+        if (argumentFile != null) {
+            return new Invocation(ImmutableList.of("java", "@" + argumentFile), false, ImmutableList.of());
+        }
+        String classPath = Strings.nullToEmpty(System.getProperty("java.class.path"));
+        if (classPath.endsWith("dsim.jar")) {
+            return new Invocation(ImmutableList.of("java", "-jar", classPath), false, ImmutableList.of());
+        } else if (System.getProperty("maven.home") != null) {
+            return new Invocation(ImmutableList.of("mvn", "-q", "compile", "exec:java"), true, ImmutableList.of());
+        }
+        return Invocation.byName();
+    }
+
+    @Override
+    public void report(List<Diagnostic> found, String noun) {
+        err.print(DiagnosticFormatter.of(ImmutableList.copyOf(found), noun, screen.width()));
     }
 }

@@ -3,6 +3,7 @@ package dsim.scenarios.cli.console;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.InetAddresses;
 import dsim.actor.Address;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;

@@ -2,6 +2,8 @@ package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableList;
 import dsim.reports.print.PlainText;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.FileBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.workspace.UsageException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

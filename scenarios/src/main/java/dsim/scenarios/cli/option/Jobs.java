@@ -1,9 +1,9 @@
 package dsim.scenarios.cli.option;
 
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Language;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.workspace.UsageException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

@@ -1,16 +1,16 @@
 package dsim.scenarios.cli.option;
 
-import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.IoErrors;
 import dsim.scenarios.cli.console.LogFile;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.live.FailedAttempt;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.Recorder;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.stored.Build;
+import dsim.scenarios.workspace.CodeFingerprint;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

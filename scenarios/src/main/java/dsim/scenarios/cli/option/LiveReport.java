@@ -5,11 +5,11 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Algorithm;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.playground.LivePage;
+import dsim.scenarios.workspace.UsageException;
 import picocli.CommandLine.Option;
 
 /** The option for HTML reports that can run their scenario again. */

@@ -1,7 +1,7 @@
 package dsim.scenarios.cli.option;
 
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 

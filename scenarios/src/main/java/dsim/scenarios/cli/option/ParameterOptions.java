@@ -6,7 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.ValueList;

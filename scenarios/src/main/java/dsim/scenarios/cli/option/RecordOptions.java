@@ -3,7 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
 import picocli.CommandLine.Model.ArgSpec;

@@ -7,7 +7,7 @@ import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
+import dsim.scenarios.workspace.UsageException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dsim.scenarios.cli.record;
 
-import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.IoErrors;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.trial.Journal;
+import dsim.scenarios.workspace.CodeFingerprint;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dsim.scenarios.cli.record;
 
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.live.LiveReplayRun;
@@ -10,6 +9,7 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.workspace.UsageException;
 import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.workspace.UsageException;
 import picocli.CommandLine.Option;
 
 /** The option without which a record starts no program. Records may come from strangers. */

@@ -1,7 +1,6 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.Lists;
-import dsim.scenarios.cli.console.CodeFingerprint;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.ProgramPaths;
@@ -15,6 +14,7 @@ import dsim.scenarios.schema.Scope;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.StoredRecord;
+import dsim.scenarios.workspace.CodeFingerprint;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.ResolvedText;
 import dsim.scenarios.yaml.Source;

@@ -1,7 +1,6 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableSet;
-import dsim.scenarios.cli.console.BuildVersion;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.compile.Changes;
@@ -16,6 +15,7 @@ import dsim.scenarios.stored.FormerScenarios;
 import dsim.scenarios.stored.Origin;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
+import dsim.scenarios.workspace.BuildVersion;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Source;

@@ -2,7 +2,6 @@ package dsim.scenarios.cli.record;
 
 import dsim.algorithm.LiveModel;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.cli.option.ArgumentHints;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
@@ -10,6 +9,7 @@ import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.RecordedScenario;
 import dsim.scenarios.live.Recording;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

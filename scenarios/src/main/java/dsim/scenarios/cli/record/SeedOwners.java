@@ -4,7 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dsim.random.Seed;
-import dsim.scenarios.cli.roster.StudentList;
+import dsim.scenarios.roster.StudentList;
 import java.util.List;
 import java.util.Optional;
 

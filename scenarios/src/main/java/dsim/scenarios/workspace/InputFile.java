@@ -1,11 +1,8 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.workspace;
 
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Shorts;
 import dsim.reports.table.SavedText;
-import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.IoErrors;
-import dsim.scenarios.cli.console.UsageException;
 import dsim.scenarios.yaml.FileBytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,7 +17,7 @@ import java.util.zip.GZIPInputStream;
 /** An input file named on the command line; {@code -} is standard input. */
 public final class InputFile implements dsim.algorithm.InputFile {
 
-    private final Console console;
+    private final Workspace workspace;
     private final String name;
     private final int mebibytesMax;
     private final String sense;
@@ -33,13 +30,13 @@ public final class InputFile implements dsim.algorithm.InputFile {
     /**
      * Creates an input file. It is read on demand.
      *
-     * @param console provides the directory for relative names
+     * @param workspace provides the directory for relative names
      * @param name the name as given
      * @param mebibytesMax the maximum size of the file
      * @param sense the expected content; completes the error message for an unreadable file
      */
-    public InputFile(Console console, String name, int mebibytesMax, String sense) {
-        this.console = console;
+    public InputFile(Workspace workspace, String name, int mebibytesMax, String sense) {
+        this.workspace = workspace;
         this.name = name;
         this.mebibytesMax = mebibytesMax;
         this.sense = sense;
@@ -73,8 +70,8 @@ public final class InputFile implements dsim.algorithm.InputFile {
     private byte[] read() {
         int most = mebibytesMax << 20;
         byte[] bytes;
-        Path path = console.directory().resolve(name);
-        console.inputs().read(path);
+        Path path = workspace.directory().resolve(name);
+        workspace.inputs().read(path);
         try {
             if (Files.isRegularFile(path) && Files.size(path) > most) {
                 throw tooLarge();
@@ -117,9 +114,9 @@ public final class InputFile implements dsim.algorithm.InputFile {
 
     @Override
     public Optional<byte[]> sibling(String other) {
-        Path path = console.directory().resolve(name).resolveSibling(other);
+        Path path = workspace.directory().resolve(name).resolveSibling(other);
         return Files.isRegularFile(path)
-                ? Optional.of(new InputFile(console, path.toString(), mebibytesMax, sense).bytes())
+                ? Optional.of(new InputFile(workspace, path.toString(), mebibytesMax, sense).bytes())
                 : Optional.empty();
     }
 

@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.roster;
+package dsim.scenarios.roster;
 
 import com.google.common.collect.ImmutableList;
 import dsim.reports.table.DelimitedTable;

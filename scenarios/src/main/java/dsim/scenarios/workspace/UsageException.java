@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.console;
+package dsim.scenarios.workspace;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
@@ -43,7 +43,7 @@ public final class UsageException extends RuntimeException {
                         .collect(ImmutableList.toImmutableList()));
     }
 
-    ImmutableList<String> lines() {
+    public ImmutableList<String> lines() {
         return lines;
     }
 }

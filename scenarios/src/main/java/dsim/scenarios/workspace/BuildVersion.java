@@ -1,18 +1,14 @@
-package dsim.scenarios.cli.console;
+package dsim.scenarios.workspace;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
-import picocli.CommandLine.IVersionProvider;
 
 /** The version of this build, read from a resource that the build generates. */
-public final class BuildVersion implements IVersionProvider {
+public final class BuildVersion {
 
-    @Override
-    public String[] getVersion() {
-        return new String[] {"dsim " + number()};
-    }
+    private BuildVersion() {}
 
     /** The version number, such as {@code 0.1.0}. */
     public static String number() {

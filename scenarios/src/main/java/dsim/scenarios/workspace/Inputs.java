@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.console;
+package dsim.scenarios.workspace;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;

@@ -1,6 +1,5 @@
-package dsim.scenarios.cli.console;
+package dsim.scenarios.workspace;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Command;
 import dsim.document.Document;
@@ -17,25 +16,6 @@ public record Invocation(ImmutableList<String> program, boolean isMaven, Immutab
     /** The invocation of an installed program. */
     public static Invocation byName() {
         return new Invocation(ImmutableList.of("dsim"), false, ImmutableList.of());
-    }
-
-    /** The invocation of this process: by the launcher, from the jar, or by Maven. */
-    static Invocation ofProcess() {
-        String launcher = System.getProperty("dsim.program");
-        if (launcher != null) {
-            return new Invocation(ImmutableList.of(launcher), false, ImmutableList.of());
-        }
-        String argumentFile = System.getProperty("dsim.argument-file"); // of a failed @SimTest
-        if (argumentFile != null) {
-            return new Invocation(ImmutableList.of("java", "@" + argumentFile), false, ImmutableList.of());
-        }
-        String classPath = Strings.nullToEmpty(System.getProperty("java.class.path"));
-        if (classPath.endsWith("dsim.jar")) {
-            return new Invocation(ImmutableList.of("java", "-jar", classPath), false, ImmutableList.of());
-        } else if (System.getProperty("maven.home") != null) {
-            return new Invocation(ImmutableList.of("mvn", "-q", "compile", "exec:java"), true, ImmutableList.of());
-        }
-        return byName();
     }
 
     /** The command line for some arguments. */

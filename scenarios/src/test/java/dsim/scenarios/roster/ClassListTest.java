@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.roster;
+package dsim.scenarios.roster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

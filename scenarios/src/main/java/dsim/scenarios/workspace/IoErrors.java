@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.console;
+package dsim.scenarios.workspace;
 
 import com.google.common.base.Strings;
 import java.io.IOException;

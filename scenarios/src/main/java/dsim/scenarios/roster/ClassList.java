@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.roster;
+package dsim.scenarios.roster;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
@@ -23,9 +23,9 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import dsim.reports.table.Cells;
 import dsim.reports.table.TableException;
-import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.InputFile;
+import dsim.scenarios.workspace.InputFile;
+import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.workspace.Workspace;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -75,10 +75,10 @@ public record ClassList(
      *
      * @throws UsageException if a cell after a value is none, since it may be the rest of that
      */
-    public static ClassList read(Console console, String file) {
+    public static ClassList read(Workspace workspace, String file) {
         try {
-            ClassList list = parse(new InputFile(console, file, MEBIBYTES, "expected a class list").text());
-            list.warnings.forEach(warning -> console.report("'" + file + "', " + warning));
+            ClassList list = parse(new InputFile(workspace, file, MEBIBYTES, "expected a class list").text());
+            list.warnings.forEach(warning -> workspace.report("'" + file + "', " + warning));
             return list;
         } catch (TableException e) {
             throw new UsageException("'" + file + "', " + e.getMessage());

@@ -7,6 +7,6 @@
  * <p>Internal: may change in any release.
  */
 @NullMarked
-package dsim.scenarios.cli.roster;
+package dsim.scenarios.roster;
 
 import org.jspecify.annotations.NullMarked;

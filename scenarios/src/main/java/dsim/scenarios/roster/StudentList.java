@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.roster;
+package dsim.scenarios.roster;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
@@ -13,9 +13,9 @@ import dsim.reports.table.TableException;
 import dsim.reports.table.TableKind;
 import dsim.reports.table.TableOptions;
 import dsim.reports.table.TableRow;
-import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.console.UsageException;
-import dsim.scenarios.cli.option.InputFile;
+import dsim.scenarios.workspace.InputFile;
+import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.workspace.Workspace;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,10 +53,11 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
      * @param column the name or number of the column with the seeds
      * @throws UsageException if a row has no seed or repeats one, or if several columns may be meant
      */
-    public static StudentList read(Console console, String file, Optional<String> column) {
+    public static StudentList read(Workspace workspace, String file, Optional<String> column) {
         try {
             return parse(
-                    new InputFile(console, file, MEBIBYTES, "expected a file with a seed in each line").text(), column);
+                    new InputFile(workspace, file, MEBIBYTES, "expected a file with a seed in each line").text(),
+                    column);
         } catch (TableException e) {
             throw new UsageException("'" + file + "', " + e.getMessage());
         }
