@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Malformed bytes are traced and dropped. A node whose actor throws an exception stops, and the others continue. The sinks
  * receive the same events as in a simulation.
  *
+ * <p>Actors know nodes by their IP addresses, so {@code localhost:7001} equals neither {@code self()} nor the sender of a message. The
+ * host logs a warning through {@link System.Logger} when a node first listens at a host name, or a listening node sends to a host name.
+ *
  * <p>{@link #stop} may be called from any thread, all other methods from one.
  *
  * <p>A message that cannot be sent or delivered is dropped, and the report counts it under one of these names:
@@ -102,6 +105,7 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
         if (nodes.values().stream().anyMatch(node -> node.address.equals(address))) {
             return listenElsewhere(name, listen, transport, deadlines, channel);
         }
+        sockets.names.onUsed(listen);
         sockets.serve(add(name, address, transport, deadlines), channel);
         return address;
     }
@@ -170,6 +174,11 @@ public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
     /** Lets the clock of a node be ahead of the machine's clock. Internal: may change in any release. */
     public void offsetClock(String name, Duration offset) {
         node(name).clockOffset = offset;
+    }
+
+    /** Turns off the warning about host names, for a caller that takes care of them. Internal: may change in any release. */
+    public void allowHostNames() {
+        sockets.names.silence();
     }
 
     private LiveNode node(String name) {

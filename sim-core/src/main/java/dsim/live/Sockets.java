@@ -81,6 +81,7 @@ final class Sockets implements IoDriver {
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dsim-live", true), NioIoHandler.newFactory());
     private final EventLoop loop = group.next();
     final Resolver resolver = new Resolver(loop);
+    final HostNames names = new HostNames();
     final ContactLog contacts = new ContactLog();
     final ConversationLog conversations = new ConversationLog();
     private final TimerQueue timers =
@@ -439,6 +440,9 @@ final class Sockets implements IoDriver {
 
     @Override
     public OutboundChannel connect(LiveNode node, Connection connection) {
+        if (listening.containsKey(node)) {
+            names.onUsed(connection.socket);
+        }
         return TcpConnection.connect(this, node, connection);
     }
 

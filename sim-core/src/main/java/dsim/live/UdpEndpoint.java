@@ -97,6 +97,7 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
     }
 
     private void sendByName(Address to, byte[] datagram) {
+        sockets.names.onUsed(to);
         Lookup lookup = cached(lookups, to, key -> new Lookup());
         InetSocketAddress socket = lookup.socket;
         if (socket != null && sockets.nanos() < lookup.untilNanos) {
