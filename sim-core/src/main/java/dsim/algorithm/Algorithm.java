@@ -268,7 +268,12 @@ public final class Algorithm<C extends Record, M, T> {
      * without a full stop.
      */
     public Function<TraceEvent, Optional<String>> narrator() {
-        return parts.narrator.get();
+        return parts.narrator.map(Supplier::get).orElse(event -> Optional.empty());
+    }
+
+    /** Whether the description has set a narrator. Internal: may change in any release. */
+    public boolean hasNarrator() {
+        return parts.narrator.isPresent();
     }
 
     /** See {@link Builder#appearances}. */
@@ -313,7 +318,7 @@ public final class Algorithm<C extends Record, M, T> {
         private Optional<Supplier<RequestTracker>> requests = Optional.empty();
         private final Map<String, Function<C, Duration>> timeouts = new TreeMap<>();
         private Function<C, Optional<String>> sameForAllSeeds = group -> Optional.empty();
-        private Supplier<Function<TraceEvent, Optional<String>>> narrator = () -> event -> Optional.empty();
+        private Optional<Supplier<Function<TraceEvent, Optional<String>>>> narrator = Optional.empty();
         private Function<Deployment<C>, Function<TraceEvent, Map<Address, Appearance>>> appearances =
                 run -> event -> ImmutableMap.of();
         private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
@@ -595,9 +600,9 @@ public final class Algorithm<C extends Record, M, T> {
             return this;
         }
 
-        /** Describes a run in sentences; a new narrator for each run. */
+        /** Describes a run in sentences; a new narrator for each run. Without a narrator, dsim shows what the actors emit. */
         public Builder<C, M, T> narrator(Supplier<Function<TraceEvent, Optional<String>>> perRun) {
-            narrator = perRun;
+            narrator = Optional.of(perRun);
             return this;
         }
 

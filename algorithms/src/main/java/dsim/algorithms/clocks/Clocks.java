@@ -16,6 +16,7 @@ import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
+import dsim.algorithm.Sentences;
 import dsim.algorithm.Tolerance;
 import dsim.algorithm.advice.ServerLog;
 import dsim.trace.TraceEvent;
@@ -42,6 +43,7 @@ public final class Clocks implements AlgorithmProvider {
 
     private static Algorithm<?, ?, ?> timeServer() {
         return Algorithm.named("time-server", TimeServer.Config.class, CristianMessage.class, TimeServer::new)
+                .narrator(new Sentences()) // the clients tell of the readings
                 .summary("answers each request with its clock time")
                 .example(CRISTIAN_EXAMPLE)
                 .transport(TimeServer.Config::transport)

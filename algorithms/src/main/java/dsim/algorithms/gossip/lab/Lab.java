@@ -2,6 +2,7 @@ package dsim.algorithms.gossip.lab;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.Sentences;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.gossip.lab.LabMessage.Form;
 import dsim.algorithms.gossip.lab.LabMessage.Say;
@@ -49,6 +50,7 @@ public final class Lab {
     /** The description of a node that asks for degrees. */
     public static Algorithm<?, ?, ?> census() {
         return Algorithm.named("gossip-lab-census", Census.Config.class, LabMessage.class, Census::new)
+                .narrator(new Sentences()) // the report lists the answers
                 .summary("asks the seeds of a gossip network for the degrees of its peers")
                 .revision(2, JSON_CORRECTION)
                 .revision(3, LIST_CORRECTION)
