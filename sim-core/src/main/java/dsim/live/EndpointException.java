@@ -12,4 +12,9 @@ public final class EndpointException extends Exception {
     EndpointException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** This error after the place at which the user has written the address. Internal: may change in any release. */
+    public EndpointException at(String place) {
+        return new EndpointException(place + ": " + getMessage(), this);
+    }
 }

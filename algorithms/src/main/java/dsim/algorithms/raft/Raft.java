@@ -93,7 +93,7 @@ public final class Raft implements AlgorithmProvider {
                         run -> RaftChecks.logsAgree(),
                         Trait.INVARIANT)
                 .appearances(RaftAppearances::new)
-                .narrator(new Sentences()
+                .narrator(() -> new RemoteLeaders(new Sentences()
                         .on(BecameLeader.class, (node, leader) -> node + " leads term " + leader.term())
                         .on(
                                 RaftObservation.Refused.class,
@@ -113,7 +113,7 @@ public final class Raft implements AlgorithmProvider {
                                                 .orElse(""))
                         .on(
                                 Committed.class,
-                                (node, entry) -> node + " commits entry " + entry.index() + ": " + entry.command()))
+                                (node, entry) -> node + " commits entry " + entry.index() + ": " + entry.command())))
                 .build());
     }
 }

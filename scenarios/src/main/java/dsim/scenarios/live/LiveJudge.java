@@ -30,10 +30,12 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trail.TrailRecorder;
 import dsim.trace.TraceSink;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Evaluates a live run or its replay, which must get the same result. */
@@ -44,9 +46,10 @@ final class LiveJudge {
     private final Scenario scenario;
     private final int firstRandomFault;
     private final RunEvaluator evaluator;
+    private final Optional<LocalJudge> localJudge;
     private final Optional<EmulatedNetwork> network;
 
-    /** Present if the run has the scenario's network, because only then does dsim know which messages were lost. */
+    /** Present if the run has all nodes and the scenario's network, because only then does dsim know which messages were lost. */
     private final Optional<TrailRecorder> trail;
 
     /** The targets of the network's faults. They follow the planned steps alone, because a replay has no {@link PlanRunner}. */
@@ -61,17 +64,39 @@ final class LiveJudge {
     LiveJudge(LivePlan plan, AlgorithmRegistry registry, Scenario written, ImmutableMap<Address, Address> known) {
         this.plan = plan;
         this.registry = registry;
-        this.firstRandomFault = written.faults().entries().size();
-        this.scenario = plan.isAsPlanned() ? written.withDrawnFaults().withDrawnRequests() : written;
+        this.scenario = plan.isAsPlanned() ? planned(plan, written) : written;
+        this.firstRandomFault = (plan.placement().isPresent() ? scenario : written)
+                .faults()
+                .entries()
+                .size();
         // Events call the nodes by their names, so the parameters that checks read must do so too.
         Scenario named = RealTcp.applied(plan.scenario(registry, ImmutableMap.of()));
-        this.evaluator = plan.isAsPlanned()
-                ? RunEvaluator.asPlanned(named.withDrawnFaults().withDrawnRequests())
-                : new RunEvaluator(named);
+        this.localJudge = plan.placement().map(placement -> new LocalJudge(placement, named, known));
+        this.evaluator = localJudge
+                .map(LocalJudge::newEvaluator)
+                .orElseGet(() ->
+                        plan.isAsPlanned() ? RunEvaluator.asPlanned(planned(plan, named)) : new RunEvaluator(named));
         this.targetsOfLinks = newTargets();
         this.network = plan.hasNetwork() ? Optional.of(network(known)) : Optional.empty();
-        this.trail = network.map(any -> new TrailRecorder(scenario, evaluator::hasFailed));
+        this.trail = network.filter(any -> localJudge.isEmpty())
+                .map(any -> new TrailRecorder(scenario, evaluator::hasFailed));
         evaluator.follow(this::faults);
+    }
+
+    private static Scenario planned(LivePlan plan, Scenario written) {
+        Scenario drawn = written.withDrawnFaults().withDrawnRequests();
+        return plan.placement()
+                .map(placement -> drawn.withFaults(placement.faults(written)))
+                .orElse(drawn);
+    }
+
+    /** The given nodes, without the nodes of other processes. */
+    List<Address> local(List<Address> nodes) {
+        return nodes.stream().filter(node -> plan.runs(node.host())).toList();
+    }
+
+    void warnTo(Consumer<String> output) {
+        localJudge.ifPresent(judge -> judge.warnTo(output));
     }
 
     private EmulatedNetwork network(ImmutableMap<Address, Address> known) {
@@ -101,6 +126,7 @@ final class LiveJudge {
         ImmutableList.Builder<TraceSink> sinks =
                 ImmutableList.<TraceSink>builder().addAll(evaluator.listeners());
         trail.map(MatchedMessages::new).ifPresent(sinks::add);
+        localJudge.ifPresent(sinks::add);
         return sinks.build();
     }
 
@@ -139,14 +165,18 @@ final class LiveJudge {
                 faults(),
                 firstRandomFault,
                 end.failures().stream().findFirst().map(LiveJudge::abort));
-        RunResult judged = RealTcp.excuse(excused(result));
+        RunResult judged =
+                localJudge.map(judge -> judge.result(result)).orElseGet(() -> RealTcp.excuse(excused(result)));
         boolean isWhole = findings.isPresent();
         return new LiveResult(
                 trail.filter(any -> isWhole)
                         .map(events -> FailureStory.addTo(judged, events))
                         .orElse(judged),
                 end,
-                findings);
+                findings,
+                localJudge
+                        .flatMap(LocalJudge::isolation)
+                        .filter(any -> end.failures().isEmpty()));
     }
 
     private RunResult excused(RunResult result) {

@@ -34,9 +34,15 @@ import java.util.stream.Stream;
  * @param listen the listen addresses by node name; port 0 selects a free port. The default is {@code 127.0.0.1:0}
  * @param isAsPlanned whether the run sends the workload, injects the faults, and gives the clocks their offsets
  * @param hasNetwork whether the datagrams between the nodes pass through the scenario's network
+ * @param placement present if this process runs only some nodes; {@code listen} then contains the addresses of the other nodes too
  */
 public record LivePlan(
-        String name, String definition, ImmutableMap<String, Address> listen, boolean isAsPlanned, boolean hasNetwork) {
+        String name,
+        String definition,
+        ImmutableMap<String, Address> listen,
+        boolean isAsPlanned,
+        boolean hasNetwork,
+        Optional<Placement> placement) {
 
     private static final Address LOOPBACK = Address.of("127.0.0.1", 0);
 
@@ -47,7 +53,12 @@ public record LivePlan(
      */
     public static LivePlan of(ParseResult reading) {
         return new LivePlan(
-                reading.orThrow().name(), reading.definition().orElseThrow(), ImmutableMap.of(), false, false);
+                reading.orThrow().name(),
+                reading.definition().orElseThrow(),
+                ImmutableMap.of(),
+                false,
+                false,
+                Optional.empty());
     }
 
     /** Whether a scenario has clocks that only a run {@link #asPlanned} sets ahead or behind. */
@@ -66,12 +77,12 @@ public record LivePlan(
 
     /** A copy whose run sends the workload and injects the faults. */
     public LivePlan asPlanned() {
-        return new LivePlan(name, definition, listen, true, hasNetwork);
+        return new LivePlan(name, definition, listen, true, hasNetwork, placement);
     }
 
     /** A copy whose datagrams get the loss, the latency and the duplicates of the scenario's network. */
     public LivePlan withNetwork() {
-        return new LivePlan(name, definition, listen, isAsPlanned, true);
+        return new LivePlan(name, definition, listen, isAsPlanned, true, placement);
     }
 
     /** Whether a scenario has faults that only a run {@link #withNetwork} can inject. */
@@ -90,6 +101,16 @@ public record LivePlan(
         return group.program().transport().kind() == Transport.Kind.STREAM;
     }
 
+    /** Whether the nodes of a group need a port. */
+    static boolean listens(Group group) {
+        return group.algorithm().isListening() || !usesTcp(group);
+    }
+
+    /** Whether this process runs a node. */
+    public boolean runs(String node) {
+        return placement.map(some -> some.local().contains(node)).orElse(true);
+    }
+
     /** A copy in which a node listens at another address. */
     public LivePlan listening(String node, Address at) {
         return new LivePlan(
@@ -100,7 +121,8 @@ public record LivePlan(
                         .put(node, at)
                         .buildKeepingLast(),
                 isAsPlanned,
-                hasNetwork);
+                hasNetwork,
+                placement);
     }
 
     /** The entries of a list of the definition, such as {@code expect}, each in one line. */

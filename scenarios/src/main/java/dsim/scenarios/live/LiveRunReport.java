@@ -73,7 +73,10 @@ public final class LiveRunReport {
 
     /** Why the command has achieved nothing. A truncated recording has no failure, because the partner may have answered later. */
     public Optional<String> failure() {
-        return observer.failure().filter(any -> !isTruncated).map(findings::explained);
+        return observer.failure()
+                .or(result::isolation)
+                .filter(any -> !isTruncated)
+                .map(findings::explained);
     }
 
     /**

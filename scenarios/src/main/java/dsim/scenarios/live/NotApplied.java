@@ -1,8 +1,12 @@
 package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableMap;
+import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.ClockPlan;
 import dsim.scenarios.model.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Finds the parts of a scenario that a live run has not applied, for the line "Not tested" and the JSON field {@code notApplied}. */
 final class NotApplied {
@@ -30,6 +34,27 @@ final class NotApplied {
             if (!scenario.workload().isEmpty()) {
                 parts.put("workload", "the workload");
             }
+        } else if (plan.placement().isPresent()) {
+            List<FaultSchedule.Entry> leftOut =
+                    new ArrayList<>(scenario.faults().entries());
+            leftOut.removeAll(Placement.possibleFaults(scenario));
+            if (!leftOut.isEmpty()) {
+                parts.put(
+                        "faults",
+                        "the faults that one process cannot carry out ("
+                                + leftOut.stream()
+                                        .map(FaultSchedule.Entry::text)
+                                        .distinct()
+                                        .collect(Collectors.joining(", "))
+                                + ")");
+            }
+            scenario.chaos().ifPresent(any -> parts.put("chaos", "the random faults"));
+        }
+        if (plan.placement().isPresent() && !scenario.claims().isEmpty()) {
+            parts.put("expect", "the checks, which need a view of all nodes");
+        }
+        if (plan.placement().isPresent() && !scenario.measures().isEmpty()) {
+            parts.put("measure", "the algorithm's metrics");
         }
         return parts.buildOrThrow();
     }

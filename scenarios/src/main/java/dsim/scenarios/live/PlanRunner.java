@@ -82,7 +82,10 @@ final class PlanRunner {
 
     /** Sends the request with this position in the workload. */
     void send(int request) {
-        carryOut(Act.REQUEST, request, scenario.workload().get(request).nodes());
+        carryOut(
+                Act.REQUEST,
+                request,
+                judge.local(scenario.workload().get(request).nodes()));
     }
 
     private void onDue(int position, FaultSchedule.Entry entry) {
@@ -143,14 +146,20 @@ final class PlanRunner {
 
     private List<Address> select(FaultSchedule.Entry entry, Predicate<Address> isEligible) {
         Target target = ((Fault.OfNodes) entry.fault()).nodes();
-        return targets.nodes(target, entry, Optional.empty()).stream()
+        return judge.local(targets.nodes(target, entry, Optional.empty())).stream()
                 .filter(isEligible)
                 .toList();
     }
 
-    /** Every step needs a node, so the first node stands in for the host. */
+    /** Every step needs a node, so the first local node stands in for the host. */
     private void announce(Act act, int position) {
-        carryOut(act, position, scenario.groups().get(0).addresses().subList(0, 1));
+        carryOut(
+                act,
+                position,
+                scenario.groups().stream()
+                        .flatMap(group -> judge.local(group.addresses()).stream())
+                        .limit(1)
+                        .toList());
     }
 
     private void carryOut(Act act, int position, List<Address> nodes) {

@@ -1,6 +1,7 @@
 package dsim.scenarios.live;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.scenarios.run.BrokenRecordException;
@@ -32,6 +33,7 @@ public record Recording(
 
     private static final String FORMAT = "recording";
     private static final String AS_PLANNED = "asPlanned";
+    private static final String ONLY = "only";
     private static final String WITH_NETWORK = "withNetwork";
 
     /** The first characters of every recording. */
@@ -47,6 +49,9 @@ public record Recording(
                 .put("changes", changes.json())
                 .putAll(plan.isAsPlanned() ? ImmutableMap.of(AS_PLANNED, true) : ImmutableMap.of())
                 .putAll(plan.hasNetwork() ? ImmutableMap.of(WITH_NETWORK, true) : ImmutableMap.of())
+                .putAll(plan.placement()
+                        .map(some -> ImmutableMap.of(ONLY, some.local().asList()))
+                        .orElse(ImmutableMap.of()))
                 .buildOrThrow();
     }
 
@@ -61,6 +66,13 @@ public record Recording(
                         .collect(ImmutableMap.toImmutableMap(
                                 option -> String.valueOf(option.getKey()),
                                 option -> String.valueOf(option.getValue()))))
+                : Optional.empty();
+    }
+
+    private static Optional<Placement> placement(Map<?, ?> header) throws BrokenRecordException {
+        return header.containsKey(ONLY)
+                ? Optional.of(new Placement(
+                        ImmutableSet.copyOf(ScenarioChanges.items(header, ONLY, String.class)), ImmutableMap.of()))
                 : Optional.empty();
     }
 
@@ -82,7 +94,8 @@ public record Recording(
                         origin.definition(JsonReader.text(object, "definition")),
                         ImmutableMap.of(),
                         Objects.equals(object.get(AS_PLANNED), true),
-                        Objects.equals(object.get(WITH_NETWORK), true)),
+                        Objects.equals(object.get(WITH_NETWORK), true),
+                        placement(object)),
                 addresses.buildOrThrow(),
                 options(object),
                 object.get("changes") instanceof Map<?, ?> changes

@@ -52,7 +52,7 @@ public record ScenarioChanges(ImmutableList<Fact> overrides, ImmutableList<Strin
                 new SetAside(ImmutableSet.copyOf(items(json, "setAside", String.class))));
     }
 
-    private static <T> ImmutableList<T> items(Map<?, ?> json, String name, Class<T> type) throws BrokenRecordException {
+    static <T> ImmutableList<T> items(Map<?, ?> json, String name, Class<T> type) throws BrokenRecordException {
         if (json.get(name) instanceof List<?> items && items.stream().allMatch(type::isInstance)) {
             return ImmutableList.copyOf(Iterables.filter(items, type));
         }

@@ -14,6 +14,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,7 @@ public final class Narration implements TraceSink {
     private final Output output;
     private ImmutableMap<String, Address> real = ImmutableMap.of();
     private Function<TraceEvent, Optional<String>> further = event -> Optional.empty();
+    private Function<TraceEvent, List<String>> remarks = event -> List.of();
     private Runnable before = () -> {};
 
     /** The nodes that the narration follows; empty if it is about the whole run. */
@@ -90,6 +92,12 @@ public final class Narration implements TraceSink {
     /** Sets the sentences for events about which the narrator says nothing. */
     public Narration adding(Function<TraceEvent, Optional<String>> sentences) {
         further = sentences;
+        return this;
+    }
+
+    /** Sets sentences that come before the narrator's sentence about an event. The function sees every event. */
+    public Narration remarking(Function<TraceEvent, List<String>> sentences) {
+        remarks = sentences;
         return this;
     }
 
@@ -147,17 +155,21 @@ public final class Narration implements TraceSink {
             return;
         }
         lastNanos = event.timeNanos();
+        remarks.apply(event).stream()
+                .filter(any -> isFollowed(event))
+                .forEach(remark -> tell(remark, ImmutableList.of()));
         Optional<String> told =
                 narrator.sentence(event).or(() -> further.apply(event)).filter(any -> isFollowed(event));
         if (told.isEmpty()) {
             messages.ifPresent(each -> each.on(event));
         }
-        told.ifPresent(sentence -> {
-            messages.ifPresent(MessageNarrator::flush);
-            before.run();
-            output.print(
-                    event.timeNanos(), withRealAddresses(sentence).replace('\u00a0', ' '), narrator.details(event));
-        });
+        told.ifPresent(sentence -> tell(sentence, narrator.details(event)));
+    }
+
+    private void tell(String sentence, ImmutableList<String> details) {
+        messages.ifPresent(MessageNarrator::flush);
+        before.run();
+        output.print(lastNanos, withRealAddresses(sentence).replace('\u00a0', ' '), details);
     }
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */

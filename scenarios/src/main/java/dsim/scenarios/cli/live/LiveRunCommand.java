@@ -8,6 +8,7 @@ import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.LiveOptions;
 import dsim.scenarios.cli.option.OptionValues;
+import dsim.scenarios.cli.option.PlacementOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.SavedRuns;
@@ -70,6 +71,9 @@ public final class LiveRunCommand implements Callable<Integer> {
     private boolean isNetworkAsked;
 
     @Mixin
+    private PlacementOptions placement = new PlacementOptions();
+
+    @Mixin
     private ProgramConsent consent = new ProgramConsent();
 
     public LiveRunCommand(Console console) {
@@ -86,6 +90,9 @@ public final class LiveRunCommand implements Callable<Integer> {
         options.atMost().ifPresent(changed.get()::warnOfFaultsAfter);
         Scenario scenario = reading.orThrow();
         refuseNetworkOnTcp(scenario);
+        if (placement.applyTo(scenario)) {
+            return runSomeNodes(reading);
+        }
         Optional<Duration> atMost = options.atMost()
                 .or(() -> changed.get().savedEnd().map(ValueTypes.DURATION::parse))
                 .or(() -> scenario.stop().at());
@@ -100,11 +107,26 @@ public final class LiveRunCommand implements Callable<Integer> {
                 && UnsupportedFaults.in(reading).isEmpty()) {
             session.suggest(console.call().with(argumentsAsPlanned()));
         }
-        ScenarioChanges changes = new ScenarioChanges(
+        return session.ofUsersScenario(changes(reading, unchecked))
+                .note(ignored(plan, scenario))
+                .run(plan, atMost);
+    }
+
+    private int runSomeNodes(ParseResult reading) {
+        Scenario scenario = reading.orThrow();
+        LivePlan whole = asksForNetwork() ? LivePlan.of(reading).withNetwork() : LivePlan.of(reading);
+        LivePlan plan = placement.place(isAsPlanned ? whole.asPlanned() : whole, scenario, console);
+        return new LiveSession(console, options, files)
+                .ofUsersScenario(changes(reading, ImmutableList.of()))
+                .note(ignored(plan, scenario) + (options.atMost().isPresent() ? "" : ". Ctrl-C ends this process"))
+                .run(plan, options.atMost());
+    }
+
+    private ScenarioChanges changes(ParseResult reading, ImmutableList<String> unchecked) {
+        return new ScenarioChanges(
                 OptionValues.overrides(console, changed.get().allSettings(), options.givenSeed(), Optional.empty()),
                 unchecked,
                 reading.setAside());
-        return session.ofUsersScenario(changes).note(ignored(plan, scenario)).run(plan, atMost);
     }
 
     private void refuseNetworkOnTcp(Scenario scenario) {
@@ -123,11 +145,14 @@ public final class LiveRunCommand implements Callable<Integer> {
         }
     }
 
-    private LivePlan plan(ParseResult reading) {
-        boolean needsNetwork = isNetworkAsked
+    private boolean asksForNetwork() {
+        return isNetworkAsked
                 || changed.get().settings().stream()
-                        .anyMatch(value -> SETTING_OF_NETWORK.matcher(value).lookingAt())
-                || (isAsPlanned && LivePlan.hasFaultsOfNetwork(reading.orThrow()));
+                        .anyMatch(value -> SETTING_OF_NETWORK.matcher(value).lookingAt());
+    }
+
+    private LivePlan plan(ParseResult reading) {
+        boolean needsNetwork = asksForNetwork() || (isAsPlanned && LivePlan.hasFaultsOfNetwork(reading.orThrow()));
         return needsNetwork ? LivePlan.of(reading).withNetwork() : LivePlan.of(reading);
     }
 

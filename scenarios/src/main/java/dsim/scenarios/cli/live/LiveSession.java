@@ -37,6 +37,7 @@ import dsim.scenarios.live.LiveSentences;
 import dsim.scenarios.live.ObserverClock;
 import dsim.scenarios.live.PeerWatch;
 import dsim.scenarios.live.Recorder;
+import dsim.scenarios.live.RemoteSentences;
 import dsim.scenarios.live.ScenarioChanges;
 import dsim.scenarios.live.ThisMachine;
 import dsim.scenarios.workspace.BuildVersion;
@@ -193,6 +194,7 @@ final class LiveSession {
                 console.report("recording has stopped, because " + why + ". The run continues");
             }));
             setup.accept(run);
+            run.warnTo(console::report);
             run.listener(observer).listener(event -> {
                 if (observer.isDone()) {
                     run.stop();
@@ -209,6 +211,7 @@ final class LiveSession {
             diagram.ifPresent(run::listener);
             log.ifPresent(file -> run.listener(new Narration(run.scenario(), file)
                     .listening(run.addresses())
+                    .remarking(RemoteSentences.of(plan, run.scenario()))
                     .adding(new LiveSentences(plan, observer))));
             long begun = console.clock().read();
             LiveResult result = run.carryOut(
@@ -344,13 +347,15 @@ final class LiveSession {
             return;
         }
         PlainText text = heading(plan.name(), run.scenario().seed().toString());
-        listening.forEach((node, address) -> text.line("  " + node + " at " + address));
+        listening.forEach((node, address) ->
+                text.line("  " + node + " at " + address + (plan.runs(node) ? "" : " (another process)")));
         text.paragraph(
                 "note", note.or(observer::note).filter(any -> !isAnnounced).orElse(""));
         console.out().print(text + "\n");
         console.out().flush();
         Narration narration = new Narration(run.scenario(), console)
                 .listening(listening)
+                .remarking(RemoteSentences.of(plan, run.scenario()))
                 .adding(new LiveSentences(plan, observer))
                 .before(progress::clear);
         run.listener(new TraceSink() {

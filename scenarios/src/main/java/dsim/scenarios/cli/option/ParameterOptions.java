@@ -63,7 +63,7 @@ final class ParameterOptions {
 
     static List<OptionSpec> givenTo(CommandLine command) {
         return command.getParseResult().matchedOptions().stream()
-                .filter(ParameterOptions::isDeclared)
+                .filter(option -> isDeclared(option) || PlacementOptions.has(option))
                 .toList();
     }
 
@@ -112,7 +112,12 @@ final class ParameterOptions {
      * @throws UsageException if several algorithms have a parameter
      */
     List<Setting> read(CommandLine command, boolean isSweep) {
-        List<OptionSpec> given = givenTo(command);
+        List<OptionSpec> given = new ArrayList<>(givenTo(command));
+        if (given.stream()
+                .anyMatch(option ->
+                        PlacementOptions.has(option) && placesOf(option).isEmpty())) {
+            given.removeIf(PlacementOptions::has);
+        }
         List<String> unknown = given.stream()
                 .filter(option -> !has(option.longestName(), ModeOptions.text(option.getValue())))
                 .flatMap(option -> written(option).stream())
@@ -133,10 +138,15 @@ final class ParameterOptions {
         return placesOf(option).stream().map(Place::algorithm).distinct().toList();
     }
 
+    /** Whether an option was given without a value. */
+    private static boolean isBare(OptionSpec option) {
+        return option.type() == boolean.class || (PlacementOptions.has(option) && "".equals(option.getValue()));
+    }
+
     /** The one or two arguments that have given an option. */
     private List<String> written(OptionSpec option) {
         String name = option.longestName();
-        if (option.type() == boolean.class) {
+        if (isBare(option)) {
             return List.of(name);
         }
         String value = option.getValue();
@@ -186,10 +196,10 @@ final class ParameterOptions {
     }
 
     private static String text(OptionSpec option, ParamOption parameter) {
-        boolean isFlag = parameter.type() == boolean.class;
-        String text = option.type() == boolean.class && !isFlag
-                ? parameter.declaration().bare()
-                : ModeOptions.text(option.getValue());
+        String bare = parameter.type() == boolean.class
+                ? "true"
+                : parameter.declaration().bare();
+        String text = isBare(option) ? bare : ModeOptions.text(option.getValue());
         if (text.isBlank()) {
             throw new UsageException(option.longestName() + " needs a value: "
                     + parameter.parameter().doc());

@@ -46,11 +46,16 @@ public final class Spellings {
             boolean isAttached = word.contains("=");
             boolean mayTakeNext =
                     !isAttached && i + 1 < words.size() && !words.get(i + 1).startsWith("--");
-            if (!has(command, name) && ChangeOptions.areIn(command)) {
-                ParameterOptions.declare(
-                        command,
-                        name,
-                        isAttached || mayTakeNext && (hasScenario || !isOnlyScenario(console, words, i + 1)));
+            boolean mayBeParameter =
+                    has(command, name) ? PlacementOptions.has(command.findOption(name)) : ChangeOptions.areIn(command);
+            if (mayBeParameter) {
+                boolean hasValue = isAttached || mayTakeNext && (hasScenario || !isOnlyScenario(console, words, i + 1));
+                if (!has(command, name)) {
+                    ParameterOptions.declare(command, name, hasValue);
+                } else if (!hasValue) {
+                    words.set(i, name + "="); // the parameter may be a flag, but the parser demands a value
+                    continue;
+                }
             }
             if (mayTakeNext
                     && has(command, name)

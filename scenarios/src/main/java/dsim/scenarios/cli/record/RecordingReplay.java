@@ -21,6 +21,7 @@ import dsim.scenarios.live.LiveRunReport;
 import dsim.scenarios.live.LiveSentences;
 import dsim.scenarios.live.ObserverClock;
 import dsim.scenarios.live.Recording;
+import dsim.scenarios.live.RemoteSentences;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunStoppedException;
@@ -115,6 +116,7 @@ public final class RecordingReplay {
                     ? narration
                             .begin(scenario(console, file))
                             .following(story.nodes(scenario(console, file)))
+                            .remarking(RemoteSentences.of(recording.plan(), scenario(console, file)))
                             .adding(new LiveSentences(recording.plan(), observer))
                             .listening(Maps.filterValues(recording.addresses(), address -> address.port() != 0))
                     : event -> {};

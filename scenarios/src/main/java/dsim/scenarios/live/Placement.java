@@ -1,0 +1,72 @@
+package dsim.scenarios.live;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.fault.Fault;
+import dsim.fault.FaultKind;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.scenarios.model.Scenario;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The nodes that this process runs, if other processes run the rest of a scenario.
+ *
+ * @param local the names of this process's nodes
+ * @param origins where the user has written the address of each node, for error messages; empty in a replay
+ */
+public record Placement(ImmutableSet<String> local, ImmutableMap<String, String> origins) {
+
+    /** Whether this process runs a node, which is given as events name it. */
+    boolean runs(Address node) {
+        return local.contains(node.host());
+    }
+
+    /** The local nodes, for a sentence. */
+    public String names() {
+        return String.join(", ", local);
+    }
+
+    /** The crashes, restarts and pauses of named nodes at fixed times. Each process applies them to its own nodes. */
+    static ImmutableList<FaultSchedule.Entry> possibleFaults(Scenario scenario) {
+        return faultsOf(scenario, node -> true);
+    }
+
+    /** The possible faults that hit a local node. */
+    FaultSchedule faults(Scenario scenario) {
+        return new FaultSchedule(faultsOf(scenario, this::runs));
+    }
+
+    private static ImmutableList<FaultSchedule.Entry> faultsOf(Scenario scenario, Predicate<Address> isWanted) {
+        ImmutableList.Builder<FaultSchedule.Entry> kept = ImmutableList.builder();
+        List<Address> lastCrashed = List.of();
+        for (FaultSchedule.Entry entry : ImmutableList.sortedCopyOf(
+                Comparator.comparing(FaultSchedule.Entry::at), scenario.faults().entries())) {
+            List<Address> nodes = namedNodes(entry, lastCrashed);
+            if (entry.fault().kind() == FaultKind.CRASH) {
+                lastCrashed = nodes;
+            }
+            if (nodes.stream().anyMatch(isWanted)) {
+                kept.add(entry);
+            }
+        }
+        return kept.build();
+    }
+
+    /** The nodes that a fault hits; none if a process cannot carry out the fault on its own. */
+    private static List<Address> namedNodes(FaultSchedule.Entry entry, List<Address> lastCrashed) {
+        boolean hasFixedTime = entry.when().isEmpty() && entry.waitForSend().isZero();
+        if (!hasFixedTime || !PlanRunner.KINDS.contains(entry.fault().kind())) {
+            return List.of();
+        }
+        Target target = ((Fault.OfNodes) entry.fault()).nodes();
+        if (target instanceof Target.Nodes named) {
+            return named.addresses();
+        }
+        return target instanceof Target.LastCrashed ? lastCrashed : List.of();
+    }
+}
