@@ -7,6 +7,7 @@ import dsim.check.Trigger;
 import dsim.codec.Transport;
 import dsim.codec.WebSocket;
 import dsim.document.Document;
+import dsim.document.Status;
 import dsim.fault.FaultKind;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
@@ -195,7 +196,7 @@ public record LivePlan(
                         scenario.chaos().map(any -> "chaos").stream())
                 .distinct()
                 .toList();
-        if (isAsPlanned() || kinds.isEmpty()) {
+        if (isAsPlanned() || (placement.isPresent() && report.status() == Status.UNREACHABLE) || kinds.isEmpty()) {
             return report;
         }
         String summary = report.summary() + "; the planned " + String.join(" and ", kinds)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Addresses;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +147,19 @@ class AlgorithmJarIT {
 
         try (Program nodes = Program.dsim(directory, command)) {
             nodes.prints("n3 is informed: it works");
+        }
+    }
+
+    @Test
+    @Tag("proof")
+    void runsInTwoProcesses() throws IOException {
+        String scenario = "broadcast-all-informed --nodes 2 --algorithms=broadcast.jar";
+        Addresses.write(directory, "n1", "n2");
+
+        try (Running first = Shell.in(directory).start(Addresses.only("n1", scenario));
+                Program second = Program.dsim(directory, Addresses.only("n2", scenario))) {
+            second.prints("n2 is informed: it works");
+            first.prints("n1 hears from n2").stop().assertSays(ExitCode.OK);
         }
     }
 
