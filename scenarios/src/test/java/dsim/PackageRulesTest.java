@@ -20,6 +20,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,6 +119,28 @@ class PackageRulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dsim.scenarios.stored.migration");
+
+    /** Requests, replays and comparisons work without a command line. That they do not see {@code cli} is part of the rule on imports. */
+    @ArchTest
+    static final ArchRule ONLY_COMMANDS_PARSE_OPTIONS = noClasses()
+            .that()
+            .resideOutsideOfPackage("dsim.scenarios.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("picocli..");
+
+    /** These packages return their results, and the commands print them. */
+    @ArchTest
+    static final ArchRule REPLAYS_DO_NOT_PRINT = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "dsim.scenarios.workspace",
+                    "dsim.scenarios.replay",
+                    "dsim.scenarios.request",
+                    "dsim.scenarios.compare")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(PrintWriter.class, PrintStream.class);
 
     /** The classes whose released signatures have a deprecated type. */
     private static final ImmutableList<String> BRIDGES = ImmutableList.of(

@@ -4,11 +4,9 @@ import com.google.common.collect.ImmutableList;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioSchema;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.workspace.UsageException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -52,17 +50,17 @@ final class CheckCommand implements Callable<Integer> {
                             console.call().with("check", "my-scenario.yaml").toString()));
         }
         int exitCode = ExitCode.OK;
-        ScenarioSource source = SavedRuns.sourceForReading(console);
+        Resolver resolver = Resolver.forReading(console);
         for (String file : files) {
-            exitCode = Math.max(exitCode, check(file, source));
+            exitCode = Math.max(exitCode, check(file, resolver));
         }
         return exitCode;
     }
 
-    private int check(String file, ScenarioSource source) {
+    private int check(String file, Resolver resolver) {
         ParseResult reading;
         try {
-            reading = source.read(file, Overrides.none().withEnvironment(console.environment()));
+            reading = resolver.scenario(file).read();
         } catch (UsageException e) { // continue with the other files
             return console.refuse(e);
         }

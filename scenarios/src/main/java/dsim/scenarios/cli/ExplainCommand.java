@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -11,12 +12,12 @@ import dsim.scenarios.cli.HelpIndex.Sort;
 import dsim.scenarios.cli.HelpIndex.Word;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioKey;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
+import dsim.scenarios.request.SavedSource;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ final class ExplainCommand implements Callable<Integer> {
     private static final int NAMES_MAX = 40;
 
     private final Console console;
-    private final ScenarioSource source;
+    private final Resolver resolver;
     private final Supplier<ImmutableSet<ScenarioKey>> keys;
     private final Supplier<HelpIndex> vocabulary;
 
@@ -55,7 +56,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     ExplainCommand(Console console) {
         this.console = console;
-        this.source = SavedRuns.sourceForReading(console);
+        this.resolver = Resolver.forReading(console);
         this.keys = Suppliers.memoize(() -> ScenarioKey.all(console.algorithms()));
         this.vocabulary = Suppliers.memoize(() -> new HelpIndex(console.algorithms()).withPrograms());
     }
@@ -77,9 +78,10 @@ final class ExplainCommand implements Callable<Integer> {
         if (page.isEmpty()) {
             explainValue(page);
         }
-        if (page.isEmpty()) {
-            source.saved(name)
-                    .ifPresent(saved -> explainScenario(page, "a saved run of " + saved.name(), saved.yaml()));
+        if (page.isEmpty()
+                && Resolver.kindOf(console, name).isSavedRun()
+                && resolver.scenario(name).source() instanceof SavedSource saved) {
+            explainScenario(page, "a saved run of " + saved.scenario().name(), saved.yaml());
         }
         if (page.isEmpty()) {
             throw new UsageException("unknown name '" + name + "'. " + AlgorithmRegistry.hint(name, known()));
@@ -143,15 +145,16 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void explainScenario(PlainText page, String kind, String yaml) {
-        Scenario scenario = source.read(name, Overrides.none()).orThrow();
+        Request request = resolver.scenario(name).unchanged();
+        Scenario scenario = request.read().orThrow();
         page.line(name + " is " + kind + ".");
         page.gap();
         page.paragraph("question", scenario.question());
         page.paragraph("expected", scenario.expected());
-        source.saved(name).ifPresent(saved -> {
+        if (request.source() instanceof SavedSource saved) {
             page.paragraph("seed", scenario.seed().text());
-            page.paragraph("changed", String.join(", ", saved.settings()));
-        });
+            page.paragraph("changed", Joiner.on(", ").join(saved.edits()));
+        }
         page.gap();
         if (!console.screen().isBrief()) {
             yaml.lines().forEach(line -> page.line("    " + line));

@@ -14,11 +14,9 @@ import dsim.scenarios.cli.console.StatusLine;
 import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.SavedRuns;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.explore.Bounds;
@@ -30,6 +28,8 @@ import dsim.scenarios.explore.UnexplorableException;
 import dsim.scenarios.hunt.Shrinker;
 import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.UsageException;
 import java.time.Duration;
@@ -109,9 +109,10 @@ final class ExploreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         files.check(console);
-        ScenarioSource source = SavedRuns.source(console, consent);
-        source.warnOfIgnoredEnd(nameOrFile, set.values());
-        ParseResult reading = source.valid(nameOrFile, set.overrides(console, Optional.empty()));
+        Request request =
+                new Resolver(console, consent.get()).scenario(nameOrFile).with(set.edits());
+        request.warnOfIgnoredEnd();
+        ParseResult reading = request.valid();
         failures.check(console, reading);
         Scenario scenario = reading.orThrow();
         if (faults.isEmpty()

@@ -12,18 +12,15 @@ import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.cli.record.ScenarioExport;
-import dsim.scenarios.cli.record.ShippedExport;
 import dsim.scenarios.diagram.Animation;
 import dsim.scenarios.diagram.EventFilter;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.diagram.TextExport;
 import dsim.scenarios.export.GraphMl;
 import dsim.scenarios.export.PacketCapture;
-import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.RepeatableRun;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.UsageException;
@@ -40,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jgrapht.Graph;
 import org.jgrapht.graph.DefaultEdge;
@@ -148,8 +144,9 @@ final class ExportCommand implements Callable<Integer> {
             throw new UsageException("--from must not be later than --to");
         }
         Range<Long> time = Range.closed(first, last);
-        NamedRun named = NamedRun.of(
-                console, SavedRuns.source(console, consent), run, set.overrides(console, seed.text()), consent);
+        Resolver resolver = new Resolver(console, consent.get());
+        RepeatableRun named =
+                resolver.prepare(resolver.run(run).with(set.edits()).withSeed(seed.text()));
         EventFilter filter = new EventFilter(
                 time,
                 nodes.isEmpty() ? ImmutableSet.of() : OptionValues.nodes("--nodes", nodes, named.scenario()),
@@ -165,8 +162,7 @@ final class ExportCommand implements Callable<Integer> {
             return ExitCode.OK;
         } else if (isCapture) {
             PacketCapture capture = new PacketCapture(filter);
-            byte[] content =
-                    capture.file(execute(named, scenario -> {}, capture).scenario());
+            byte[] content = capture.file(execute(named, capture).scenario());
             file.orElseThrow().write(content);
             console.report("exported " + capture.extent());
             return ExitCode.OK;
@@ -175,7 +171,7 @@ final class ExportCommand implements Callable<Integer> {
         SpaceTimeRecorder recorder = SpaceTimeRecorder.of(
                 isAnimation ? new EventFilter(Range.atLeast(0L), filter.nodes(), filter.types()) : filter,
                 named.isLive());
-        RunResult result = execute(named, isAnimation ? recorder::narrating : scenario -> {}, recorder);
+        RunResult result = execute(named, isAnimation ? recorder.narrating(named.scenario()) : recorder);
         TextExport export = new TextExport(recorder);
         String content;
         try {
@@ -206,8 +202,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         Path directory =
                 out.map(Path::getParent).map(console.directory()::resolve).orElse(console.directory());
-        Optional<String> shipped = ShippedExport.of(console, run);
-        write(file, shipped.isPresent() ? shipped.get() : ScenarioExport.of(console, run, directory));
+        write(file, Resolver.forReading(console).export(run, directory));
         return ExitCode.OK;
     }
 
@@ -215,12 +210,12 @@ final class ExportCommand implements Callable<Integer> {
         file.ifPresentOrElse(each -> each.write(content), () -> console.out().print(content));
     }
 
-    private Graph<String, DefaultEdge> overlay(NamedRun named) throws IOException {
+    private Graph<String, DefaultEdge> overlay(RepeatableRun named) {
         if (from.isPresent() || to.isPresent() || !types.isEmpty()) {
             throw new UsageException(
                     "--format overlay writes the overlay at the end; for another time, use --set stop.at=TIME");
         }
-        return DiagramGraphs.aliveIn(execute(named, scenario -> {}, event -> {}).sections())
+        return DiagramGraphs.aliveIn(execute(named, event -> {}).sections())
                 .orElseThrow(() -> new UsageException(
                         "'" + run + "' has no overlay. Programs need a watch rule with 'link' for one; --format graphml"
                                 + " writes who sent messages to which node"));
@@ -231,9 +226,9 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     /** Executes the run, and requires that it has the types to select. */
-    private RunResult execute(NamedRun named, Consumer<Scenario> before, TraceSink sink) throws IOException {
+    private RunResult execute(RepeatableRun named, TraceSink sink) {
         Set<String> seen = new TreeSet<>();
-        NamedRun.Execution execution = named.prepareAndRun(before, sink, event -> {
+        RepeatableRun.Execution execution = named.execute(sink, event -> {
             if (TYPED.contains(event.kind())) {
                 seen.add(MessageTypes.nameOf(event.subject()));
             }

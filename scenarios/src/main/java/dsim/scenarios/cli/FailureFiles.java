@@ -11,8 +11,6 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.ResultFile;
-import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.diagram.DrawnRun;
@@ -24,6 +22,7 @@ import dsim.scenarios.hunt.Shrinker.Failing;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
+import dsim.scenarios.request.Resolver;
 import dsim.trace.TraceSink;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -192,7 +191,10 @@ final class FailureFiles {
 
         /** The HTML report of the scenario that has been written. The listeners follow its run. */
         private Page page(TraceSink... listeners) {
-            ParseResult reading = new ScenarioSource(console).read(file.toString(), Overrides.none());
+            ParseResult reading = Resolver.forReading(console)
+                    .scenario(file.toString())
+                    .unchanged()
+                    .read();
             DrawnRun run = DrawnRun.of(reading.orThrow(), listeners);
             Document page = run.report()
                     .next(console.call().with("run", file.toString()))

@@ -19,6 +19,7 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.JournalPlace;
+import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.grade.GradeReport;
 import dsim.scenarios.grade.Grading;
@@ -135,7 +136,10 @@ final class GradeCommand implements Callable<Integer> {
         StudentFolders reader = new StudentFolders(
                 console,
                 file,
-                search.overrides(console, set.values()),
+                Overrides.none()
+                        .with(set.edits())
+                        .with(search.editsAfter(set.edits()))
+                        .withSeed("1"),
                 classList.map(list -> ClassList.read(console, list)).orElse(ClassList.NONE),
                 reference);
         List<Submission> students = reader.students(folders);

@@ -13,20 +13,17 @@ import dsim.reports.stats.GraphSource.Graphs;
 import dsim.reports.stats.Tally;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
-import dsim.scenarios.cli.option.ChangeOptions;
-import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.SampleOptions;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SetOption;
-import dsim.scenarios.cli.record.NamedRun;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.RecordingReplay;
-import dsim.scenarios.cli.record.SavedRuns;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.Grid;
+import dsim.scenarios.request.RepeatableRun;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.workspace.UsageException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +32,6 @@ import java.util.stream.Stream;
 import org.jgrapht.Graph;
 import org.jgrapht.GraphTests;
 import org.jgrapht.graph.DefaultEdge;
-import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -59,11 +55,6 @@ final class GraphArgument {
     @Mixin
     private ProgramConsent consent = new ProgramConsent();
 
-    private static final class RunOptions {
-        @Mixin
-        private ChangeOptions changes = new ChangeOptions();
-    }
-
     /** The overlay at the end of one run. */
     private record Overlay(Scenario scenario, Tally degrees, boolean isConnected, boolean hasFailed) {}
 
@@ -73,7 +64,7 @@ final class GraphArgument {
 
     /** The part of the command line that names the graph. */
     ImmutableList<String> words() {
-        return Streams.concat(name.stream(), file.arguments().stream(), settings(), consent.arguments().stream())
+        return Streams.concat(name.stream(), file.arguments().stream(), settings(), consent.get().arguments().stream())
                 .collect(toImmutableList());
     }
 
@@ -102,8 +93,10 @@ final class GraphArgument {
     ImmutableList<Graphs> read(
             Console console, Trials trials, Interruption interruption, List<Integer> sizes, List<Long> seeds) {
         String given = name.orElseThrow();
-        ScenarioSource source = SavedRuns.source(console, consent);
-        if (isDataFile(console, given) && source.saved(given).isEmpty()) {
+        Resolver resolver = new Resolver(console, consent.get());
+        if (file.arguments().isEmpty()
+                ? resolver.isData(given)
+                : !Resolver.kindOf(console, given).isSavedRun()) {
             if (!sizes.isEmpty() || !seeds.isEmpty() || !set.values().isEmpty()) {
                 throw new UsageException("'" + given
                         + "' is one fixed graph: --sizes, --seeds and --set need a scenario or a saved run");
@@ -117,20 +110,16 @@ final class GraphArgument {
         }
         ImmutableList.Builder<Graphs> bySize = ImmutableList.builder();
         for (Optional<String> size : eachOrDefault(sizes)) {
-            ChangedScenario changed = changes(size).of(console, source, given);
-            ImmutableList<NamedRun> runs = eachOrDefault(seeds).stream()
-                    .map(seed -> NamedRun.of(console, source, given, changed.overrides(seed), consent))
+            List<Edit.Given> nodes = size.map(count -> new Edit.Given(ShortOption.NODES.flag(), count)).stream()
+                    .toList();
+            Request request = Grid.of(console, resolver.run(given).with(set.edits()), List.of(), nodes)
+                    .request();
+            ImmutableList<RepeatableRun> runs = eachOrDefault(seeds).stream()
+                    .map(seed -> resolver.prepare(request.withSeed(seed)))
                     .collect(toImmutableList());
             bySize.add(graphs(trials.run(runs, run -> overlay(console, run, interruption))));
         }
         return bySize.build();
-    }
-
-    /** The changes that {@code run} would make with the same {@code --set}, and with the size as {@code --nodes}. */
-    private ChangeOptions changes(Optional<String> size) {
-        String[] words = Stream.concat(settings(), size.stream().flatMap(n -> Stream.of("--nodes", n)))
-                .toArray(String[]::new);
-        return CommandLine.populateCommand(new RunOptions(), words).changes;
     }
 
     private static String remark(SampleOptions.Sample sample) {
@@ -140,41 +129,27 @@ final class GraphArgument {
                         : " It takes these values for degrees. If the rows are links, give --edges --column A,B.");
     }
 
-    private boolean isDataFile(Console console, String given) {
-        Path path = console.directory().resolve(given);
-        boolean isRun = given.matches(".*(\\.ya?ml|run\\.json)")
-                || Files.isDirectory(path)
-                || RecordingReplay.isRecording(path);
-        return !file.arguments().isEmpty()
-                || !isRun && (given.equals("-") || given.contains(".") || Files.exists(path));
-    }
-
     private static List<Optional<String>> eachOrDefault(List<? extends Number> values) {
         return values.isEmpty()
                 ? List.of(Optional.empty())
                 : values.stream().map(value -> Optional.of(value.toString())).toList();
     }
 
-    private static Overlay overlay(Console console, NamedRun run, Interruption interruption) {
-        try {
-            NamedRun.Execution execution = run.run(interruption);
-            if (interruption.isWanted()) {
-                throw new CancellationException();
-            }
-            execution.divergence().ifPresent(stored -> console.report(stored.warning(run.name())));
-            Graph<String, DefaultEdge> graph = DiagramGraphs.aliveIn(
-                            execution.result().sections())
-                    .orElseThrow(() -> new UsageException("'" + run.name()
-                            + "' has no overlay. It needs gossip peers, or programs with a watch rule for 'link'"));
-            return new Overlay(
-                    execution.result().scenario(),
-                    Tally.of(
-                            graph.vertexSet().stream().mapToInt(graph::degreeOf).toArray()),
-                    GraphTests.isConnected(graph),
-                    execution.result().outcome() == Status.FAIL);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private Overlay overlay(Console console, RepeatableRun run, Interruption interruption) {
+        RepeatableRun.Execution execution = run.execute(interruption);
+        if (interruption.isWanted()) {
+            throw new CancellationException();
         }
+        execution.divergence().ifPresent(stored -> console.report(stored.warning(name.orElseThrow())));
+        Graph<String, DefaultEdge> graph = DiagramGraphs.aliveIn(
+                        execution.result().sections())
+                .orElseThrow(() -> new UsageException("'" + name.orElseThrow()
+                        + "' has no overlay. It needs gossip peers, or programs with a watch rule for 'link'"));
+        return new Overlay(
+                execution.result().scenario(),
+                Tally.of(graph.vertexSet().stream().mapToInt(graph::degreeOf).toArray()),
+                GraphTests.isConnected(graph),
+                execution.result().outcome() == Status.FAIL);
     }
 
     private Graphs graphs(List<Overlay> overlays) {

@@ -14,17 +14,15 @@ import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.Stages;
 import dsim.scenarios.cli.option.ChangeOptions;
-import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.hunt.Diagnosis;
 import dsim.scenarios.hunt.FaultWindow;
 import dsim.scenarios.hunt.Hunt;
@@ -40,6 +38,8 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.SwitchScopes;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.trial.RunExecutor;
@@ -74,7 +74,7 @@ final class HuntCommand implements Callable<Integer> {
     private static final String ALL_SEEDS = "1.." + ManyRunsOptions.RUNS_MAX;
 
     private final Console console;
-    private final Supplier<ChangedScenario> changed;
+    private final Supplier<Request> request;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -102,15 +102,18 @@ final class HuntCommand implements Callable<Integer> {
 
     HuntCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() -> options.scenario(console, SavedRuns.source(console, consent)));
+        this.request = Suppliers.memoize(() -> options.changes()
+                .applyTo(console, new Resolver(console, consent.get()).scenario(options.nameOrFile())));
     }
 
     @Override
     public Integer call() throws InterruptedException {
         options.check(console);
-        Overrides overrides = search.overrides(console, changed.get().settings());
-        ParseResult reading = changed.get().valid(overrides);
-        changed.get().warnOfIgnoredEnd();
+        ParseResult reading = request.get()
+                .with(search.editsAfter(request.get().edits()))
+                .withSeed(Optional.of("1"))
+                .valid();
+        request.get().warnOfIgnoredEnd();
         failures.check(console, reading);
         String usual = reading.orThrow().hasPrograms() ? SEEDS_OF_PROGRAMS : SEEDS;
         Sweep range = OptionValues.seeds(
@@ -142,12 +145,20 @@ final class HuntCommand implements Callable<Integer> {
             }
             Document ofSeeds = failureAsWritten(seedSearch, reading, stages, interruption)
                     .orElseGet(() -> report(seedSearch, draft, reading.setAside(), stages, interruption));
-            Document document = PlanAlone.untestedIn(reading)
-                    .addTo(ofSeeds.with(changed.get().resizedGroups()), search.wayToAllKinds());
+            Document document =
+                    PlanAlone.untestedIn(reading).addTo(ofSeeds.with(resizedGroups()), search.wayToAllKinds());
             options.files().print(console, document);
             options.files().write(document);
             return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
         }
+    }
+
+    /** Says what each {@code --nodes} has changed, because the report does not list its overrides. */
+    private Answer resizedGroups() {
+        return Answer.of(request.get().edits().stream()
+                .filter(edit -> edit.shortOption().equals(Optional.of(ShortOption.NODES)))
+                .map(edit -> "All runs have " + edit + ".")
+                .toArray(String[]::new));
     }
 
     /** A hunt of one seed is the way to shrink a run that has failed, but variations may hide that failure. */
@@ -180,8 +191,8 @@ final class HuntCommand implements Callable<Integer> {
         return console.call()
                 .with(ImmutableList.copyOf(Iterables.concat(
                         run,
-                        consent.arguments(),
-                        changed.get().argumentsBefore(hunt.plan().settings()),
+                        consent.get().arguments(),
+                        request.get().argumentsBefore(hunt.plan().settings()),
                         hunt.plan().arguments())));
     }
 

@@ -4,20 +4,22 @@ import dsim.document.Document;
 import dsim.document.Status;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.cli.option.ArgumentHints;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.NarrationOptions;
+import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.record.JournalReport;
-import dsim.scenarios.cli.record.MomentReplay;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.RecordReplay;
-import dsim.scenarios.cli.record.RecordedRun;
-import dsim.scenarios.cli.record.RecordingReplay;
-import dsim.scenarios.cli.record.Submissions;
+import dsim.scenarios.cli.record.ReplaySession;
+import dsim.scenarios.compare.Submissions;
+import dsim.scenarios.replay.JournalReport;
+import dsim.scenarios.replay.RecordedRun;
+import dsim.scenarios.replay.RecordingFile;
+import dsim.scenarios.replay.SavedFile;
+import dsim.scenarios.request.ArgumentHints;
 import dsim.scenarios.roster.StudentList;
 import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.workspace.CodeFingerprint;
+import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.InputFile;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
@@ -106,14 +108,14 @@ final class ReplayCommand implements Callable<Integer> {
             debug.refuse("replay one record, without --against");
             Optional<StudentList> students = seedsFrom.map(list -> StudentList.read(console, list, column));
             students.ifPresent(list -> console.report("read " + seedsFrom.orElseThrow() + ": " + list.summary()));
-            return print(new Submissions(console, against.get(), consent).report(all, students));
+            return print(new Submissions(console, against.get(), consent.get()).report(all, students));
         } else if (seedsFrom.isPresent()) {
             throw new UsageException("--seeds-from requires --against");
         } else if (all.size() > 1) {
             throw new UsageException("to check several records, name their scenario: --against SCENARIO");
         }
         Path given = all.get(0);
-        Path file = RecordedRun.file(console, given);
+        Path file = SavedFile.locate(console, given);
         ArgumentHints.refuseScenario(console, given.toString(), file);
         if (!given.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file))) {
             return replay(given, given);
@@ -146,21 +148,24 @@ final class ReplayCommand implements Callable<Integer> {
      * @param given its name for the user
      */
     private int replay(Path given, Path record) throws IOException {
-        Path file = RecordedRun.file(console, record);
+        Path file = SavedFile.locate(console, record);
+        SavedFile kind = SavedFile.kindOf(file);
         try {
-            if (JournalReport.isJournal(file) || RecordingReplay.isRecording(file)) {
+            if (kind == SavedFile.JOURNAL || kind == SavedFile.RECORDING) {
                 debug.refuse("'" + given + "' is not the record of a simulated run");
             }
-            if (JournalReport.isJournal(file)) {
+            if (kind == SavedFile.JOURNAL) {
                 if (looksInside()) {
                     throw new UsageException((until.isPresent() ? "--until" : story.name())
                             + " needs a record or a recording, but '" + given + "' is a journal");
                 }
-                return print(JournalReport.of(file, CodeFingerprint.of(console.algorithms())));
+                return print(JournalReport.of(file, console.build()));
             }
-            return RecordingReplay.isRecording(file)
-                    ? replayRecording(file)
-                    : replayRecord(given, RecordedRun.read(console, record, consent));
+            return kind == SavedFile.RECORDING
+                    ? replayRecording(RecordingFile.open(console, file))
+                    : replayRecord(given, RecordedRun.read(console, record, consent.get()));
+        } catch (RunStoppedException e) {
+            return ExitCode.INTERRUPTED;
         } catch (BrokenRecordException e) {
             ArgumentHints.refuseOtherKinds(console, given.toString(), file);
             throw new UsageException("'" + given + "' cannot be replayed: " + e.getMessage());
@@ -169,16 +174,35 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** If the replay up to a moment differs, the whole replay says where and why. */
     private int replayRecord(Path given, RecordedRun run) throws IOException, BrokenRecordException {
-        OptionalInt shown = until.isPresent()
-                ? new MomentReplay(console, files, story, until.get()).ofRecord(run, debug)
-                : OptionalInt.empty();
-        return shown.isPresent() ? shown.getAsInt() : new RecordReplay(console, files, debug, story).replay(given, run);
+        if (until.isPresent()) {
+            try (ReplaySession session = new ReplaySession(console, files, story, run.scenario(), false)) {
+                OptionalInt shown = session.with(debug).stopAt(untilNanos(), run);
+                if (shown.isPresent()) {
+                    return shown.getAsInt();
+                }
+            }
+        }
+        try (ReplaySession session = new ReplaySession(console, files, story, run.scenario(), false)) {
+            return session.with(debug).replay(given, run);
+        }
     }
 
-    private int replayRecording(Path file) throws IOException, BrokenRecordException {
-        OptionalInt shown = until.isPresent()
-                ? new MomentReplay(console, files, story, until.get()).ofRecording(file)
-                : OptionalInt.empty();
-        return shown.isPresent() ? shown.getAsInt() : new RecordingReplay(console, files, story).replay(file);
+    private int replayRecording(RecordingFile file) throws IOException, BrokenRecordException {
+        if (until.isPresent()) {
+            try (ReplaySession session = new ReplaySession(console, files, story, file.scenario(), true)) {
+                OptionalInt shown = session.stopAt(untilNanos(), file);
+                if (shown.isPresent()) {
+                    return shown.getAsInt();
+                }
+            }
+        }
+        try (ReplaySession session = new ReplaySession(console, files, story, file.scenario(), true)) {
+            return session.replay(file);
+        }
+    }
+
+    private long untilNanos() {
+        return OptionValues.value("--until", ValueTypes.DURATION, until.orElseThrow())
+                .toNanos();
     }
 }

@@ -16,28 +16,25 @@ import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.option.ChangeOptions;
-import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.option.ScenarioSource;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.cli.record.RecordPlace;
 import dsim.scenarios.cli.record.RecordPlace.Kept;
-import dsim.scenarios.cli.record.RequestedRun;
-import dsim.scenarios.cli.record.SavedComparison;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.compile.Changes;
-import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compare.SavedComparison;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.Consent;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.EventLimit;
 import dsim.scenarios.run.EventText;
@@ -81,8 +78,7 @@ final class RunCommand implements Callable<Integer> {
     private static final int LOG_INDENT = 46;
 
     private final Console console;
-    private final ScenarioSource source;
-    private final Supplier<ChangedScenario> changed;
+    private final Supplier<Request> request;
 
     @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
@@ -130,8 +126,10 @@ final class RunCommand implements Callable<Integer> {
 
     RunCommand(Console console) {
         this.console = console;
-        this.source = SavedRuns.source(console, consent);
-        this.changed = Suppliers.memoize(() -> changeOptions.of(console, source, nameOrFile));
+        this.request = Suppliers.memoize(() -> changeOptions
+                .applyTo(console, new Resolver(console, consent.get()).scenario(nameOrFile))
+                .withSeed(seed.text())
+                .withEnd(until));
     }
 
     @Override
@@ -139,8 +137,9 @@ final class RunCommand implements Callable<Integer> {
         if (files.isJson() && (story.isAsked() || log == LogFormat.COLUMNS || isLogOnOut())) {
             throw new UsageException("--json cannot be combined with --narrate or --node, or with --log without --out");
         }
-        until = until.or(changed.get()::savedEnd);
-        if (live.isAsked() && (!files.hasPage() || until.isPresent())) {
+        until.ifPresent(text -> OptionValues.duration("--until", text));
+        Optional<Duration> end = request.get().end();
+        if (live.isAsked() && (!files.hasPage() || end.isPresent())) {
             throw new UsageException(
                     !files.hasPage()
                             ? "--live is about the HTML report: add --html FILE"
@@ -149,20 +148,12 @@ final class RunCommand implements Callable<Integer> {
         if (seed.text().filter(String::isBlank).isPresent()) {
             throw new UsageException("--seed needs a number such as 42, 0x2a or su:1234567");
         }
-        Overrides overrides = changed.get().overrides(seed.text());
-        ParseResult reading = changed.get().valid(overrides);
-        Optional<Duration> end = until.map(text -> OptionValues.duration("--until", text));
-        end.ifPresent(changed.get()::warnOfFaultsAfter);
-        end.ifPresent(at -> changed.get().warnOfPostponed(at, overrides, reading.orThrow()));
-        Scenario scenario = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
+        ParseResult reading = request.get().valid();
+        Scenario scenario = request.get().scenario(reading);
         RunPlan plan = new RunPlan(
                 scenario.name(), BuildVersion.number(), reading.definition().orElseThrow(), end);
-        RecordPlace place = RecordPlace.of(
-                new RequestedRun(
-                        console, source, nameOrFile, overrides, changed.get().isLengthened()),
-                out,
-                plan);
-        files.check(console, live.program(console, reading, changes()));
+        RecordPlace place = RecordPlace.of(console, request.get(), out, plan);
+        files.check(console, live.program(console, reading, request.get().changes()));
         Optional<EventFile> events = log == LogFormat.JSON ? place.newEvents() : Optional.empty();
         try (Interruption interruption = new Interruption(console)) {
             return run(scenario, reading, plan, place, events, interruption);
@@ -171,10 +162,6 @@ final class RunCommand implements Callable<Integer> {
                 events.get().close();
             }
         }
-    }
-
-    private Changes changes() {
-        return Changes.in(OptionValues.overrides(changed.get().allSettings(), until));
     }
 
     private boolean isLogOnOut() {
@@ -215,12 +202,18 @@ final class RunCommand implements Callable<Integer> {
         result.thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
-                : place.keep(RunRecord.of(plan, result), changes(), reading.setAside(), result, wallMillis, events);
+                : place.keep(
+                        RunRecord.of(plan, result),
+                        request.get().changes(),
+                        reading.setAside(),
+                        result,
+                        wallMillis,
+                        events);
         List<String> warnings = new ArrayList<>(Lists.transform(reading.warnings(), Diagnostic::sentence));
-        warnings.addAll(changed.get().warnings());
+        warnings.addAll(request.get().reader().warnings());
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
-        UnaryOperator<Document> comparison = source.saved(nameOrFile).isPresent() && !interruption.isWanted()
-                ? SavedComparison.of(console, nameOrFile, consent, result, interruption)
+        UnaryOperator<Document> comparison = !interruption.isWanted()
+                ? SavedComparison.of(request.get(), result, interruption)
                 : UnaryOperator.identity();
         UnaryOperator<Document> remarks =
                 report -> comparison.apply(Untested.of(reading).addTo(report));
@@ -283,7 +276,7 @@ final class RunCommand implements Callable<Integer> {
     private RunReport report(RunResult result, RunTimeline timeline, List<String> warnings) {
         return new RunReport(result)
                 .warnings(warnings)
-                .overrides(OptionValues.overrides(console, changed.get().allSettings(), seed.text(), until))
+                .overrides(request.get().facts())
                 .charts(timeline);
     }
 
@@ -293,7 +286,7 @@ final class RunCommand implements Callable<Integer> {
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
-                                .map(directory -> ProgramConsent.replay(directory, result.scenario()))
+                                .map(directory -> Consent.replay(directory, result.scenario()))
                                 .orElseGet(this::again)));
         Suspect.of(result).ifPresent(node -> report.next(console.call().with(again("--debug", node))));
         Document document = remarks.apply(report.document());
@@ -316,14 +309,7 @@ final class RunCommand implements Callable<Integer> {
         return words.contains(override) ? ImmutableList.copyOf(words) : again("--set", override);
     }
 
-    /** The arguments that reproduce the run. */
     private ImmutableList<String> again(String... more) {
-        ImmutableList.Builder<String> again = ImmutableList.builder();
-        again.add("run", nameOrFile);
-        OptionValues.seed(console, changed.get().settings(), seed.text())
-                .ifPresent(given -> again.add("--seed", given));
-        again.addAll(changed.get().arguments()).addAll(consent.arguments());
-        until.ifPresent(given -> again.add("--until", given));
-        return again.add(more).build();
+        return request.get().command(consent.get(), more);
     }
 }

@@ -4,8 +4,7 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.fault.FaultKind;
-import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Variations;
@@ -34,14 +33,15 @@ final class SearchOptions {
                     + " and does not aim faults at their messages.")
     private boolean noVariations;
 
-    /** The overrides of the scenario, with the arguments of {@code --set}. Single keys of {@code chaos} refine {@code --faults}. */
-    Overrides overrides(Console console, List<String> set) {
-        ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(set);
-        faults.ifPresent(spec -> all.add(chaos(spec)).addAll(Iterables.filter(set, each -> each.startsWith("chaos."))));
+    /** The edits that follow the user's other edits. Single keys of {@code chaos} among the other edits refine {@code --faults}. */
+    ImmutableList<Edit> editsAfter(List<Edit> others) {
+        ImmutableList.Builder<Edit> edits = ImmutableList.builder();
+        faults.ifPresent(spec -> edits.add(Edit.set(chaos(spec)))
+                .addAll(Iterables.filter(others, each -> each.path().startsWith("chaos."))));
         if (storm) {
-            all.add("chaos.storm=true");
+            edits.add(Edit.set("chaos.storm=true"));
         }
-        return new Overrides(all.build(), Optional.of("1"), console.environment());
+        return edits.build();
     }
 
     /** The override for an argument of {@code --faults}. A storm with other kinds keeps the nodes and times of the scenario. */

@@ -4,8 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.cli.record.SavedRuns;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ProgramPaths;
@@ -14,6 +13,8 @@ import dsim.scenarios.compile.Untested;
 import dsim.scenarios.grade.StudentFiles;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.RequestReader;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.roster.ClassList;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
@@ -33,11 +34,11 @@ final class StudentFolders {
     private final String file;
     private final Overrides overrides;
     private final ClassList list;
-    private final ScenarioSource source;
+    private final RequestReader errors;
     private final StudentGroups groups;
 
     StudentFolders(Console console, String file, Overrides overrides, ClassList list, Optional<Path> reference) {
-        if (SavedRuns.sourceForReading(console).saved(file).isPresent()) {
+        if (Resolver.kindOf(console, file).isSavedRun()) {
             throw new UsageException(
                     "'" + file + "' is a saved run, which does not show which programs are the student's."
                             + " Write its scenario to a file, remove 'folder' from the student's groups, and grade with that file:",
@@ -52,7 +53,7 @@ final class StudentFolders {
         this.file = file;
         this.overrides = overrides;
         this.list = list.values().isEmpty() ? list : list.withGroups(groupsIn(console, file, overrides));
-        this.source = new ScenarioSource(console);
+        this.errors = new RequestReader(console, new ScenarioReader(console.algorithms()));
         this.groups = new StudentGroups(console.directory(), file, reference);
     }
 
@@ -140,7 +141,7 @@ final class StudentFolders {
         if (!Files.exists(console.directory().resolve(folder))) {
             throw new UsageException("no such folder: '" + folder + "'");
         }
-        Overrides own = overridesOf(student);
+        Overrides own = overrides.with(Lists.transform(list.of(student), Edit::set));
         StudentFiles loader = new StudentFiles(console.directory(), folder);
         ScenarioReader reader = new ScenarioReader(console.algorithms());
         Set<String> ofStudent = new LinkedHashSet<>();
@@ -155,7 +156,7 @@ final class StudentFolders {
         if (reading.scenario().isEmpty() && !list.of(student).isEmpty()) {
             console.report("with the values that the class list gives " + student + ":");
         }
-        Scenario scenario = source.valid(reading).orThrow();
+        Scenario scenario = errors.report(reading);
         if (!list.of(student).isEmpty()) { // the report of the class does not say whose row has set a check aside
             Untested.of(reading.setAside()).sentence().ifPresent(line -> console.report(student + ": " + line));
         }
@@ -165,14 +166,6 @@ final class StudentFolders {
         }
         console.inputs().run(scenario);
         return Submission.of(student, folder, reading, ofStudent, list.cellsOf(student), loader.lack());
-    }
-
-    private Overrides overridesOf(String student) {
-        Overrides own = overrides;
-        for (String value : list.of(student)) {
-            own = own.withSet(value);
-        }
-        return own;
     }
 
     private boolean runsAlone(ScenarioReader reader, Overrides own) {

@@ -152,13 +152,13 @@ final class StudyTrials implements Trials, SeededTrials, Invocation, GraphSource
 
     @Override
     public Prepared prepare(String name, List<String> overrides) {
-        return prepared(reader.read(name + ".yaml", console.algorithms().scenarios(), overrides(overrides))
+        return prepared(reader.read(name + ".yaml", console.algorithms().scenarios(), Overrides.of(overrides))
                 .orThrow());
     }
 
     @Override
     public Prepared prepareText(String yaml, List<String> overrides) {
-        return prepared(reader.scenario(FILE, yaml, overrides(overrides)));
+        return prepared(reader.scenario(FILE, yaml, Overrides.of(overrides)));
     }
 
     private Prepared prepared(Scenario scenario) {
@@ -198,11 +198,7 @@ final class StudyTrials implements Trials, SeededTrials, Invocation, GraphSource
     }
 
     private Scenario read(String yaml, String... overrides) {
-        return reader.scenario(FILE, yaml, overrides(List.of(overrides)));
-    }
-
-    private static Overrides overrides(List<String> values) {
-        return new Overrides(ImmutableList.copyOf(values), Optional.empty(), ImmutableMap.of());
+        return reader.scenario(FILE, yaml, Overrides.of(List.of(overrides)));
     }
 
     private static Measurement measurement(Measured measured) {

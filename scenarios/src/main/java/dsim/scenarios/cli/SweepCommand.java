@@ -16,7 +16,6 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.option.ChangeOptions;
-import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.SharedOption;
@@ -24,13 +23,14 @@ import dsim.scenarios.cli.option.SingleSeed;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
+import dsim.scenarios.request.Grid;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.roster.StudentList;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.study.SweepPlan;
@@ -48,7 +48,6 @@ import dsim.scenarios.yaml.ValueList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -74,7 +73,7 @@ final class SweepCommand implements Callable<Integer> {
     private static final String SEEDS_WITH_TARGET = "1..1000";
     private static final int POINTS_MAX = 10_000;
     private final Console console;
-    private final Supplier<ChangedScenario> changed;
+    private final Supplier<Grid> changed;
 
     @Option(
             names = "--vary",
@@ -128,7 +127,12 @@ final class SweepCommand implements Callable<Integer> {
 
     SweepCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() -> options.scenario(console, SavedRuns.source(console, consent)));
+        this.changed = Suppliers.memoize(() -> options.changes()
+                .grid(
+                        console,
+                        new Resolver(console, consent.get())
+                                .scenario(options.nameOrFile())
+                                .withEnd(until)));
     }
 
     @Override
@@ -137,9 +141,8 @@ final class SweepCommand implements Callable<Integer> {
             throw new UsageException("--json cannot be combined with --md");
         }
         options.check(console);
-        until = until.or(changed.get()::savedEnd);
-        return execute(plan(
-                changed.get().valid(changed.get().overrides(Optional.empty())).orThrow()));
+        until.ifPresent(text -> OptionValues.duration("--until", text));
+        return execute(plan(changed.get().valid(changed.get().request()).orThrow()));
     }
 
     // ---- plan
@@ -154,33 +157,15 @@ final class SweepCommand implements Callable<Integer> {
                     + ManyRunsOptions.RUNS_MAX + " runs");
         }
         ImmutableList.Builder<SweepPoint> points = ImmutableList.builder();
-        Optional<Duration> end = end();
-        end.ifPresent(changed.get()::warnOfFaultsAfter);
         for (ImmutableMap<String, String> values : grid) {
-            ParseResult reading = changed.get().valid(overrides(values));
-            end.ifPresent(at -> changed.get().warnOfPostponed(at, overrides(values), reading.orThrow()));
-            Scenario there = end.map(reading.orThrow()::until).orElseGet(reading::orThrow);
+            Request point = changed.get().at(values);
+            ParseResult reading = changed.get().valid(point);
+            Scenario there = point.scenario(reading);
             untested = untested.and(PlanAlone.untestedIn(reading));
 
             points.add(new SweepPoint(values, there, reading.definition().orElseThrow(), PlanAlone.of(reading)));
         }
         return new SweepPlan(points.build(), all, target(scenario, all.size()));
-    }
-
-    private Optional<Duration> end() {
-        return until.map(text -> OptionValues.duration("--until", text));
-    }
-
-    /** The overrides for one point. The seed of the file is ignored, since the sweep sets its own. */
-    private Overrides overrides(ImmutableMap<String, String> values) {
-        Overrides overrides =
-                new Overrides(changed.get().settings(), Optional.of("1"), ImmutableMap.of()).withSet("sweep=");
-        for (Map.Entry<String, String> value : values.entrySet()) {
-            for (String setting : changed.get().inAllGroups(value.getKey() + "=" + value.getValue())) {
-                overrides = overrides.withSet("--vary " + setting);
-            }
-        }
-        return overrides;
     }
 
     private ImmutableMap<String, ImmutableList<String>> varied() {
@@ -316,7 +301,7 @@ final class SweepCommand implements Callable<Integer> {
             }
             SweepReport report = new SweepReport(
                     result,
-                    OptionValues.overrides(changed.get().allSettings(), until),
+                    changed.get().facts(),
                     !vary.isEmpty() || changed.get().varies(),
                     this::again);
             Document document = untested.addTo(report.document());
@@ -351,17 +336,15 @@ final class SweepCommand implements Callable<Integer> {
         return console.call()
                 .with(ImmutableList.<String>builder()
                         .add("run", options.nameOrFile())
-                        .addAll(common(changed.get().argumentsBefore(settings)))
+                        .addAll(common(changed.get().request().argumentsBefore(settings)))
                         .add("--seed", seed)
                         .addAll(changed.get().argumentsOf(settings))
                         .build());
     }
 
     private ImmutableList<String> common(List<String> changes) {
-        ImmutableList.Builder<String> common = ImmutableList.builder();
-        common.addAll(changes).addAll(consent.arguments());
-        until.ifPresent(given -> common.add("--until", given));
-        return common.build();
+        return ImmutableList.copyOf(Iterables.concat(
+                changes, consent.get().arguments(), changed.get().request().argumentsOfEnd()));
     }
 
     private ImmutableList<String> arguments() {
@@ -373,6 +356,6 @@ final class SweepCommand implements Callable<Integer> {
         column.ifPresent(given -> arguments.add("--column", given));
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));
         return SingleSeed.asRange(
-                arguments.addAll(common(changed.get().argumentsOfSweep())).build());
+                arguments.addAll(common(changed.get().arguments())).build());
     }
 }

@@ -20,6 +20,9 @@ public record Changes(ImmutableMap<String, String> values) {
     /** The keys of a scenario that describe it in words. */
     public static final ImmutableList<String> PROSE = ImmutableList.of("question", "expected");
 
+    /** The string that reports and records show for an edit that removes a value. */
+    public static final String REMOVED = "removed";
+
     /** The changes among the values that override a scenario file. */
     public static Changes in(List<Fact> overrides) {
         ImmutableMap.Builder<String, String> values = ImmutableMap.builder();

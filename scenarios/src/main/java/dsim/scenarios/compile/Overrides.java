@@ -2,18 +2,20 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Values that override the values in a scenario file. The command line takes precedence over the environment.
  *
- * @param set the overrides {@code path=value}, such as {@code nodes.p.count=9}; later ones take precedence. An empty value removes
- *     the file's value. Begins with the option that gave it, unless that is {@code --set}
+ * @param edits later edits take precedence
  * @param seed the seed; takes precedence over all others
  * @param environment the environment variables; only {@value #SEED_VARIABLE} is used
  */
-public record Overrides(ImmutableList<String> set, Optional<String> seed, ImmutableMap<String, String> environment) {
+public record Overrides(ImmutableList<Edit> edits, Optional<String> seed, ImmutableMap<String, String> environment) {
 
     /** The environment variable for the seed. */
     public static final String SEED_VARIABLE = "DSIM_SEED";
@@ -23,18 +25,26 @@ public record Overrides(ImmutableList<String> set, Optional<String> seed, Immuta
         return new Overrides(ImmutableList.of(), Optional.empty(), ImmutableMap.of());
     }
 
+    /** The overrides for some values of {@code --set}. */
+    public static Overrides of(List<String> settings) {
+        return none().with(Lists.transform(settings, Edit::set));
+    }
+
+    public Overrides with(List<Edit> further) {
+        return new Overrides(ImmutableList.copyOf(Iterables.concat(edits, further)), seed, environment);
+    }
+
     /** Adds an override {@code path=value}. */
     public Overrides withSet(String pathAndValue) {
-        return new Overrides(
-                ImmutableList.<String>builder().addAll(set).add(pathAndValue).build(), seed, environment);
+        return with(List.of(Edit.set(pathAndValue)));
     }
 
     /** Sets the seed, such as {@code 42} or {@code su:1234567}. */
     public Overrides withSeed(String text) {
-        return new Overrides(set, Optional.of(text), environment);
+        return new Overrides(edits, Optional.of(text), environment);
     }
 
     public Overrides withEnvironment(Map<String, String> variables) {
-        return new Overrides(set, seed, ImmutableMap.copyOf(variables));
+        return new Overrides(edits, seed, ImmutableMap.copyOf(variables));
     }
 }

@@ -11,6 +11,7 @@ import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.TreePath;
 import dsim.scenarios.yaml.YamlText;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Merges a scenario file with the files that it includes by {@code use:}, and applies the overrides. */
@@ -36,7 +37,7 @@ final class ScenarioTree {
                     .ifPresent(
                             seed -> setSeed(Source.environment(Overrides.SEED_VARIABLE + "=" + seed), seed, scenario));
             Tree.Mapping written = scenario.copy();
-            overrides.set().forEach(set -> set(set, scenario));
+            overrides.edits().forEach(edit -> apply(edit, scenario));
             setAside = setAside.and(SetAside.removeFrom(scenario, written));
             overrides.seed().ifPresent(seed -> setSeed(Source.commandLine("--seed " + seed), seed, scenario));
         });
@@ -156,31 +157,11 @@ final class ScenarioTree {
         return tree;
     }
 
-    private void set(String given, Tree.Mapping scenario) {
-        String option = given.startsWith("--") ? "" : "--set ";
-        Source origin = Source.commandLine(option + given);
-        int before = origin.text().indexOf(' ') + 1;
-        String pathAndValue = origin.text().substring(before);
-        int equals = pathAndValue.indexOf('=');
-        String path = equals < 0 ? pathAndValue : pathAndValue.substring(0, equals);
-        int shown = Math.min(path.codePointCount(0, path.length()), origin.columns(1) - before);
-        SourceRange place = new SourceRange(origin, 1, 1, before + 1, Math.max(1, shown));
-        Optional<TreePath> steps = equals < 0 ? Optional.empty() : TreePath.parse(path, place);
-        if (steps.isEmpty()) {
-            diagnostics.open(origin);
-            diagnostics.problem(place, "expected PATH=VALUE, such as nodes.p.count=9");
-        } else if (isUse(steps)) {
-            diagnostics.open(origin);
-            diagnostics.problem(place, "'use' is allowed in files only");
-        } else {
-            TreePath meant = StartType.keysOfMember(path, scenario)
-                    .map(keys -> TreePath.of(keys, place))
-                    .orElseGet(steps::get);
-            put(meant, origin, pathAndValue.substring(equals + 1), scenario);
-            NetworkFormat.expandPreset(scenario);
-            StartType.expand(scenario);
-            keepOneEnd(path, scenario);
-        }
+    private void apply(Edit edit, Tree.Mapping scenario) {
+        edit.applyTo(scenario, diagnostics);
+        NetworkFormat.expandPreset(scenario);
+        StartType.expand(scenario);
+        keepOneEnd(edit.path(), scenario);
     }
 
     /** A run has one end, so an override of one of these keys replaces the others. */
@@ -193,25 +174,16 @@ final class ScenarioTree {
         }
     }
 
-    private static boolean isUse(Optional<TreePath> steps) {
-        return steps.filter(path -> path.first().equals(ScenarioFormat.USE)).isPresent();
-    }
-
     private void setSeed(Source origin, String value, Tree.Mapping scenario) {
         SourceRange place = new SourceRange(origin, 1, 1, 1, ScenarioFormat.SEED.length());
-        put(TreePath.parse(ScenarioFormat.SEED, place).orElseThrow(), origin, value, scenario);
+        diagnostics.open(origin);
+        TreePath.of(List.of(ScenarioFormat.SEED), place)
+                .put(scenario, valueAtEnd(origin, value, diagnostics), diagnostics);
     }
 
-    /** Sets the value of an override, which is the last part of its source text. */
-    private void put(TreePath path, Source origin, String value, Tree.Mapping scenario) {
-        diagnostics.open(origin);
-        Optional<Tree> tree = YamlText.readEnd(origin, value, diagnostics);
-        boolean isNothing =
-                value.isBlank() || tree.isPresent() && tree.get() instanceof Tree.Leaf leaf && leaf.isNothing();
-        if (isNothing) {
-            path.put(scenario, Optional.empty(), diagnostics);
-        } else if (tree.isPresent()) {
-            path.put(scenario, tree, diagnostics);
-        }
+    /** Parses the value of an override, which is the last part of its source text; empty if the value is blank, null or invalid. */
+    static Optional<Tree> valueAtEnd(Source origin, String value, Diagnostics diagnostics) {
+        return YamlText.readEnd(origin, value, diagnostics)
+                .filter(tree -> !(tree instanceof Tree.Leaf leaf && leaf.isNothing()));
     }
 }

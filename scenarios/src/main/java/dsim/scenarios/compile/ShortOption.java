@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The options that are short forms of {@code --set}. The commands expand them, and the playground writes its command with them. */
 public enum ShortOption {
@@ -25,6 +26,14 @@ public enum ShortOption {
     /** The name on the command line, such as {@code --loss}. */
     public String flag() {
         return "--" + key();
+    }
+
+    public static Optional<ShortOption> named(String flag) {
+        return Stream.of(values()).filter(option -> option.flag().equals(flag)).findFirst();
+    }
+
+    public boolean isFault() {
+        return this == CRASH || this == PARTITION;
     }
 
     String key() {

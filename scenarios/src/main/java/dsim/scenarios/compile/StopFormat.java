@@ -47,7 +47,14 @@ final class StopFormat {
             "stop",
             RecordType.checked(
                     "a mapping such as {at: 30s}",
-                    Parameters.of(AT, WHEN, DONE_BETWEEN, AT_LEAST, StartsBy.KEY, RoundTrips.KEY, MAX_EVENTS),
+                    Parameters.of(
+                            AT,
+                            WHEN,
+                            DONE_BETWEEN,
+                            AT_LEAST,
+                            Postponement.STARTS_BY,
+                            Postponement.ROUND_TRIPS,
+                            MAX_EVENTS),
                     StopFormat::read),
             "when a run ends, such as {at: 30s} or {when: quiescent}");
 
@@ -64,12 +71,13 @@ final class StopFormat {
         }
 
         Written(Stop stop, boolean awaitsScripts, Values values) {
-            this(stop, awaitsScripts, values.get(StartsBy.KEY), values.get(RoundTrips.KEY));
+            this(stop, awaitsScripts, values.get(Postponement.STARTS_BY), values.get(Postponement.ROUND_TRIPS));
         }
 
         /** The end of a run with these nodes. A script that would be cut off lengthens the run by its own length. */
         Stop with(List<Group> groups, Duration roundTrip) {
-            Duration delay = StartsBy.delayOfEnd(startsBy, groups).plus(RoundTrips.delay(roundTrips, roundTrip));
+            Duration delay = Postponement.delayOfEnd(startsBy, groups)
+                    .plus(Postponement.delayOfRoundTrips(roundTrips, roundTrip));
             Optional<Duration> earliest = stop.at().map(delay::plus);
             if (stop.latest().isPresent()) {
                 return new Stop(

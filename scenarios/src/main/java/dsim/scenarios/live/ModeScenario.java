@@ -1,6 +1,5 @@
 package dsim.scenarios.live;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -120,9 +119,6 @@ public final class ModeScenario {
                 .read(
                         file,
                         wanted -> wanted.equals(file) ? yaml.getBytes(StandardCharsets.UTF_8) : files.read(wanted),
-                        new Overrides(
-                                ImmutableList.copyOf(overrides),
-                                Optional.of(Long.toUnsignedString(seed)),
-                                ImmutableMap.of()));
+                        Overrides.of(overrides).withSeed(Long.toUnsignedString(seed)));
     }
 }

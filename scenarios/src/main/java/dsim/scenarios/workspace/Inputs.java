@@ -2,6 +2,7 @@ package dsim.scenarios.workspace;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.process.ProgramVersion;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -10,6 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -86,5 +90,18 @@ public final class Inputs {
         } catch (IOException | InvalidPathException e) {
             return false; // the word names no file
         }
+    }
+
+    /** A command line in which some words stand for an option and its value. It stays the same if it lacks that option. */
+    public static ImmutableList<String> replacing(List<String> arguments, Edit.Given given, List<String> replacement) {
+        List<String> words = new ArrayList<>(arguments);
+        for (List<String> written : List.of(given.words(), List.of(given.option() + "=" + given.value()))) {
+            int at = Collections.indexOfSubList(words, written);
+            if (at >= 0) {
+                words.subList(at, at + written.size()).clear();
+                words.addAll(at, replacement);
+            }
+        }
+        return ImmutableList.copyOf(words);
     }
 }

@@ -156,4 +156,9 @@ public final class TreePath {
                         () -> listing.items().remove(step.index()));
         return now;
     }
+
+    /** Whether a path names the same value as another path, or a mapping or a list around that value. */
+    public static boolean contains(String outer, String inner) {
+        return inner.equals(outer) || inner.startsWith(outer + ".") || inner.startsWith(outer + "[");
+    }
 }

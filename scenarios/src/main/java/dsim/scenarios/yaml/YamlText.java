@@ -408,4 +408,11 @@ public final class YamlText {
         }
         return Math.min(opening, line);
     }
+
+    /** Parses a mapping that dsim has printed; empty if the text is anything else. */
+    public static Optional<Tree.Mapping> mapping(String yaml) {
+        return read(Source.java("definition", yaml), new Diagnostics())
+                .filter(Tree.Mapping.class::isInstance)
+                .map(Tree.Mapping.class::cast);
+    }
 }

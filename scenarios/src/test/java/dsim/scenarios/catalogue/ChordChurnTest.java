@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.util.Objects;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +25,7 @@ class ChordChurnTest {
     private static RunResult run(String session) {
         ImmutableList<String> overrides = ImmutableList.of("nodes.n.params.session=" + session);
         return ScenarioRun.of(new ScenarioReader(ALGORITHMS)
-                .read(
-                        "chord-churn.yaml",
-                        ALGORITHMS.scenarios(),
-                        new Overrides(overrides, Optional.empty(), ImmutableMap.of()))
+                .read("chord-churn.yaml", ALGORITHMS.scenarios(), Overrides.of(overrides))
                 .orThrow());
     }
 

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Ascii;
 import dsim.document.SpaceTime;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,9 +40,9 @@ class SavedRunLawsTest {
 
     static Stream<String> smallScenarios() {
         Console console = Shell.in(Path.of("")).console();
-        ScenarioSource source = new ScenarioSource(console);
+        Resolver resolver = Resolver.forReading(console);
         return console.algorithms().scenarios().names().stream()
-                .filter(name -> source.read(name, Overrides.none()).orThrow().groups().stream()
+                .filter(name -> resolver.scenario(name).read().orThrow().groups().stream()
                                 .mapToInt(Group::size)
                                 .sum()
                         <= NODES_MAX);
@@ -72,8 +73,11 @@ class SavedRunLawsTest {
 
     /** The replay stops when the middle message is sent, so that something is under way. */
     private void assertStateOfPage(String name) {
-        Scenario scenario = new ScenarioSource(Shell.in(directory).console())
-                .read(name, Overrides.none().withSeed("11").withSet("network.latency=3ms..9ms"))
+        Scenario scenario = Resolver.forReading(Shell.in(directory).console())
+                .scenario(name)
+                .withSeed(Optional.of("11"))
+                .with(Edit.set("network.latency=3ms..9ms"))
+                .read()
                 .orThrow();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
         List<Long> sendings = new ArrayList<>();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
@@ -16,7 +15,6 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,10 +29,7 @@ class ShippedChecksTest {
 
     private static ParseResult read(String name, String... set) {
         return new ScenarioReader(REGISTRY)
-                .read(
-                        name + ".yaml",
-                        REGISTRY.scenarios(),
-                        new Overrides(ImmutableList.copyOf(set), Optional.empty(), ImmutableMap.of()));
+                .read(name + ".yaml", REGISTRY.scenarios(), Overrides.of(ImmutableList.copyOf(set)));
     }
 
     static Stream<String> shipped() {

@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
-import dsim.scenarios.cli.option.ScenarioSource;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.PythonLab;
@@ -129,8 +128,9 @@ class AnswerOfHuntIT {
     void abandonsAClientThatRetriesWithoutSleeping() throws IOException {
         lab.write("p.py", "while True: socket.socket().connect_ex(('localhost', 7000))");
         lab.write("s.yaml", "stop: {at: 1h}\nnodes: {p: {python: p.py}}");
-        Scenario scenario = new ScenarioSource(Shell.in(directory).console())
-                .valid("s.yaml", Overrides.none())
+        Scenario scenario = Resolver.forReading(Shell.in(directory).console())
+                .scenario("s.yaml")
+                .valid()
                 .orThrow();
 
         RunResult result = ScenarioRun.evaluate(scenario, EventBudget.farAbove(100));

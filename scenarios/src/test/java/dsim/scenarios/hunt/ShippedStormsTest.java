@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.document.Status;
 import dsim.random.Seed;
@@ -19,7 +18,6 @@ import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.PlanAlone;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,8 +38,7 @@ class ShippedStormsTest {
     private static final int NODES_MAX = 20;
 
     private static ParseResult stormed(String name, String... set) {
-        Overrides overrides = new Overrides(ImmutableList.copyOf(set), Optional.empty(), ImmutableMap.of())
-                .withSet("chaos.storm=true");
+        Overrides overrides = Overrides.of(ImmutableList.copyOf(set)).withSet("chaos.storm=true");
         return new ScenarioReader(REGISTRY).read(name + ".yaml", REGISTRY.scenarios(), overrides);
     }
 

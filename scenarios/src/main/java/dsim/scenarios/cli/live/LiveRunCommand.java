@@ -5,14 +5,11 @@ import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.option.ChangeOptions;
-import dsim.scenarios.cli.option.ChangedScenario;
 import dsim.scenarios.cli.option.LiveOptions;
-import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.PlacementOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.SavedRuns;
-import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.ScenarioChanges;
@@ -20,7 +17,8 @@ import dsim.scenarios.live.UnsupportedFaults;
 import dsim.scenarios.live.WarmUp;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.DiagnosticFormatter;
@@ -41,10 +39,10 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class LiveRunCommand implements Callable<Integer> {
 
-    private static final Pattern SETTING_OF_NETWORK = Pattern.compile("(network|nodes\\.[^.=]+\\.(up|down))[.=]");
+    private static final Pattern SETTING_OF_NETWORK = Pattern.compile("(network|nodes\\.[^.=]+\\.(up|down))(\\..*)?");
 
     private final Console console;
-    private final Supplier<ChangedScenario> changed;
+    private final Supplier<Request> request;
 
     @Mixin
     private LiveOptions options = new LiveOptions();
@@ -78,28 +76,29 @@ public final class LiveRunCommand implements Callable<Integer> {
 
     public LiveRunCommand(Console console) {
         this.console = console;
-        this.changed = Suppliers.memoize(() ->
-                changeOptions.of(console, SavedRuns.source(console, consent).live(), nameOrFile));
+        this.request = Suppliers.memoize(() -> changeOptions
+                .applyTo(console, Resolver.live(console, consent.get()).scenario(nameOrFile))
+                .withSeed(options.givenSeed()));
     }
 
     @Override
     public Integer call() {
-        Overrides overrides = changed.get().overrides(options.givenSeed());
-        ParseResult reading = changed.get().valid(overrides);
-        isAsPlanned |= changed.get().addsFaults();
-        options.atMost().ifPresent(changed.get()::warnOfFaultsAfter);
+        ParseResult reading = request.get().valid();
+        isAsPlanned |= request.get().addsFaults();
+        options.atMost().ifPresent(end -> request.get().reader().warnOfCut(request.get(), reading.orThrow(), end));
         Scenario scenario = reading.orThrow();
         refuseNetworkOnTcp(scenario);
         if (placement.applyTo(scenario)) {
             return runSomeNodes(reading);
         }
-        Optional<Duration> atMost = options.atMost()
-                .or(() -> changed.get().savedEnd().map(ValueTypes.DURATION::parse))
-                .or(() -> scenario.stop().at());
+        Optional<Duration> atMost =
+                options.atMost().or(request.get()::end).or(() -> scenario.stop().at());
         LivePlan plan = isAsPlanned ? asPlanned(reading) : plan(reading);
         ImmutableList<String> unchecked = plan.checksOfFaults(scenario);
         if (!unchecked.isEmpty()) {
-            plan = plan(changed.get().valid(overrides.withSet("expect=" + plan.checksWithoutFaults(scenario))));
+            plan = plan(request.get()
+                    .with(Edit.ofDsim("expect=" + plan.checksWithoutFaults(scenario)))
+                    .valid());
         }
         LiveSession session = new LiveSession(console, options, files);
         if (!isAsPlanned
@@ -123,20 +122,20 @@ public final class LiveRunCommand implements Callable<Integer> {
     }
 
     private ScenarioChanges changes(ParseResult reading, ImmutableList<String> unchecked) {
-        return new ScenarioChanges(
-                OptionValues.overrides(console, changed.get().allSettings(), options.givenSeed(), Optional.empty()),
-                unchecked,
-                reading.setAside());
+        return new ScenarioChanges(request.get().facts(), unchecked, reading.setAside());
     }
 
     private void refuseNetworkOnTcp(Scenario scenario) {
-        Optional<String> option = changed.get().optionOfNetwork();
+        Optional<Edit.Given> option = request.get().edits().stream()
+                .filter(edit -> edit.shortOption().isPresent() && edit.isWithin("network"))
+                .map(Edit::given)
+                .findFirst();
         Optional<Group> onTcp =
                 scenario.groups().stream().filter(LivePlan::usesTcp).findFirst();
         if (option.isPresent() && onTcp.isPresent()) {
             ImmutableList<String> simulated = ImmutableList.<String>builder()
                     .add("run", nameOrFile)
-                    .addAll(changed.get().arguments())
+                    .addAll(request.get().arguments())
                     .build();
             throw new UsageException(
                     option.get() + ": a live run cannot apply this to TCP, which the group "
@@ -147,8 +146,9 @@ public final class LiveRunCommand implements Callable<Integer> {
 
     private boolean asksForNetwork() {
         return isNetworkAsked
-                || changed.get().settings().stream()
-                        .anyMatch(value -> SETTING_OF_NETWORK.matcher(value).lookingAt());
+                || request.get().edits().stream()
+                        .anyMatch(
+                                edit -> SETTING_OF_NETWORK.matcher(edit.path()).matches());
     }
 
     private LivePlan plan(ParseResult reading) {
@@ -172,7 +172,7 @@ public final class LiveRunCommand implements Callable<Integer> {
     private ImmutableList<String> argumentsAsPlanned() {
         ImmutableList.Builder<String> arguments =
                 ImmutableList.<String>builder().add("live", "run", nameOrFile);
-        arguments.addAll(changed.get().arguments());
+        arguments.addAll(request.get().arguments());
         options.givenSeed().ifPresent(seed -> arguments.add("--seed", seed));
         if (isNetworkAsked) {
             arguments.add("--with-network");

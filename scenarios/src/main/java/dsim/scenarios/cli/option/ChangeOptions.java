@@ -2,14 +2,16 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ShortOption;
-import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.request.Grid;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Setting;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -23,19 +25,6 @@ public final class ChangeOptions {
 
     public static final String FOOTER =
             "Each parameter of the scenario's algorithms is an option too, as in --tries 1.";
-
-    /** One use of a short option. */
-    record Given(ShortOption option, String value) {
-
-        boolean isFault() {
-            return option == ShortOption.CRASH || option == ShortOption.PARTITION;
-        }
-
-        @Override
-        public String toString() {
-            return option.flag() + " " + value;
-        }
-    }
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
@@ -67,27 +56,20 @@ public final class ChangeOptions {
     @Mixin
     private SetOption set = new SetOption();
 
-    /**
-     * Applies the options to a scenario.
-     *
-     * @throws UsageException if an option is invalid, or contradicts another one
-     */
-    public ChangedScenario of(Console console, ScenarioSource source, String nameOrFile) {
+    /** Adds the options to a request. Throws a {@code UsageException} if an option is invalid, or contradicts another option. */
+    public Request applyTo(Console console, Request unchanged) {
+        return grid(console, unchanged).single(console);
+    }
+
+    /** Like {@link #applyTo}, for a sweep. */
+    public Grid grid(Console console, Request unchanged) {
         CommandLine line = Objects.requireNonNull(command).commandLine();
-        boolean isSweep = Spellings.has(line.getCommandSpec(), "--vary");
-        List<ParameterOptions.Setting> parameters = ParameterOptions.givenTo(line)
-                        .isEmpty()
+        Request base = unchanged.with(set.edits());
+        List<Setting> parameters = ParameterOptions.givenTo(line).isEmpty()
                 ? List.of()
-                : new ParameterOptions(console, source.merged(nameOrFile, set.overrides(console, Optional.empty())))
-                        .read(line, isSweep);
-        for (ParameterOptions.Setting parameter : parameters) {
-            for (String each : set.values()) {
-                if (parameter.paths().contains(ExpandedOptions.pathOf(each))) {
-                    throw new UsageException(parameter.option() + " contradicts --set " + each + ", so leave one out");
-                }
-            }
-        }
-        return new ChangedScenario(console, source, nameOrFile, set.values(), parameters, given(), isSweep);
+                : new ParameterOptions(console, base.tree())
+                        .read(line, Spellings.has(line.getCommandSpec(), Edit.VARY));
+        return Grid.of(console, base, parameters, given());
     }
 
     /** Whether a command has these options. */
@@ -97,7 +79,7 @@ public final class ChangeOptions {
     }
 
     /** The short options in the order of the command line, which is also the order of faults at the same time. */
-    private List<Given> given() {
+    private List<Edit.Given> given() {
         Map<ShortOption, Iterator<String>> values = ImmutableMap.of(
                 ShortOption.NODES,
                 nodes.iterator(),
@@ -109,12 +91,12 @@ public final class ChangeOptions {
                 crashes.iterator(),
                 ShortOption.PARTITION,
                 partitions.iterator());
-        List<Given> given = new ArrayList<>();
+        List<Edit.Given> given = new ArrayList<>();
         for (OptionSpec matched :
                 Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
             values.forEach((option, next) -> {
                 if (option.flag().equals(matched.longestName())) {
-                    given.add(new Given(option, next.next()));
+                    given.add(new Edit.Given(option.flag(), next.next()));
                 }
             });
         }

@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.request.Resolver;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -68,11 +69,7 @@ final class CommandSuggester {
     }
 
     private Optional<String> scenarioToRun() {
-        return isScenario() ? replacing(at, at, "run") : Optional.empty();
-    }
-
-    private boolean isScenario() {
-        return console.algorithms().scenarios().has(word) || ScenarioSource.isYaml(word);
+        return Resolver.looksLikeScenario(console, word) ? replacing(at, at, "run") : Optional.empty();
     }
 
     /** The suggestion for {@code measure degrees.csv}. */

@@ -8,7 +8,6 @@ import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.Recorder;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.stored.Build;
-import dsim.scenarios.workspace.CodeFingerprint;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
@@ -64,7 +63,7 @@ public final class LiveOptions {
         return record.map(file -> {
             try {
                 Path path = console.directory().resolve(file);
-                Build build = CodeFingerprint.of(console.algorithms());
+                Build build = console.build();
                 if (FailedAttempt.isIn(path, plan, build) && !ResultFile.isReadOnly(path)) {
                     Files.delete(path);
                     console.report("replacing '" + file + "', the recording of an attempt that reached nobody");

@@ -37,9 +37,8 @@ public final class ManyRunsOptions {
         return nameOrFile;
     }
 
-    /** The scenario with the changes of the command line. */
-    public ChangedScenario scenario(Console console, ScenarioSource source) {
-        return changeOptions.of(console, source, nameOrFile);
+    public ChangeOptions changes() {
+        return changeOptions;
     }
 
     public ExecutorOptions executor() {

@@ -3,9 +3,12 @@ package dsim.scenarios.cli.option;
 import com.google.common.base.Strings;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.request.FaultPlan;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Resolver;
+import dsim.scenarios.request.SettingGuess;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Tree;
@@ -22,33 +25,30 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Mends the unknown options of a command about a scenario. It suggests a command only if it can mend all of them. */
 final class OptionSuggester {
 
-    private final Console console;
-    private final ScenarioSource source;
-    private final String scenario;
+    private final Request request;
     private final Tree.Mapping written;
     private final ParameterOptions parameters;
     private int addedFaults;
 
-    private OptionSuggester(Console console, ScenarioSource source, String scenario) {
-        this.console = console;
-        this.source = source;
-        this.scenario = scenario;
-        this.written = source.merged(scenario, Overrides.none());
+    private OptionSuggester(Console console, Request request) {
+        this.request = request;
+        this.written = request.tree();
         this.parameters = new ParameterOptions(console, written);
     }
 
     /** The suggester for a command whose first argument is a scenario or a saved run; empty for other commands. */
-    static Optional<OptionSuggester> of(Console console, ScenarioSource source, CommandSpec command) {
+    static Optional<OptionSuggester> of(Console console, CommandSpec command) {
         try {
             return command.positionalParameters().stream()
                     .filter(any -> Spellings.has(command, "--run-programs")
                             || command.name().equals("grade"))
                     .flatMap(parameter -> parameter.originalStringValues().stream())
                     .findFirst()
-                    .filter(name -> !source.isPipe(name)
-                            && (!command.name().equals("replay")
-                                    || source.saved(name).isPresent()))
-                    .map(name -> new OptionSuggester(console, source, name));
+                    .filter(name -> command.name().equals("replay")
+                            ? Resolver.kindOf(console, name).isSavedRun()
+                            : Resolver.kindOf(console, name) != Resolver.Kind.PIPE)
+                    .map(name -> new OptionSuggester(
+                            console, Resolver.forReading(console).scenario(name).unchanged()));
         } catch (UsageException | InvalidPathException e) {
             return Optional.empty(); // there is no such scenario
         }
@@ -118,9 +118,9 @@ final class OptionSuggester {
             return withJitter(value).flatMap(range -> setting(command, ShortOption.LATENCY.flag(), range));
         }
         return Stream.of(value, value + "/s")
-                .flatMap(spelling -> SettingGuess.arguments(
-                        console, source, scenario, option.substring(2), spelling, ChangeOptions.areIn(command))
-                        .stream())
+                .flatMap(spelling ->
+                        SettingGuess.arguments(request, option.substring(2), spelling, ChangeOptions.areIn(command))
+                                .stream())
                 .findFirst();
     }
 

@@ -1,12 +1,8 @@
 package dsim.scenarios.cli.option;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.document.Facts;
-import dsim.document.Facts.Fact;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
@@ -15,17 +11,11 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Suggestions;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Parses values of options in the syntax of scenarios. */
 public final class OptionValues {
-
-    /** The string that reports and records show for an override without a value. */
-    public static final String REMOVED = "removed";
 
     private OptionValues() {}
 
@@ -97,36 +87,5 @@ public final class OptionValues {
 
     private static Stream<String> hosts(Group group) {
         return group.addresses().stream().map(Address::host);
-    }
-
-    /** The seed that overrides the file's seed: {@code --seed}, or {@code DSIM_SEED} unless {@code --set} sets a seed. */
-    public static Optional<String> seed(Console console, List<String> set, Optional<String> seed) {
-        return seed.or(() -> set.stream().anyMatch(each -> each.startsWith("seed="))
-                ? Optional.empty()
-                : Optional.ofNullable(console.environment().get(Overrides.SEED_VARIABLE)));
-    }
-
-    /** The values that override the scenario file, for the header of a report. */
-    public static ImmutableList<Fact> overrides(
-            Console console, List<String> set, Optional<String> seed, Optional<String> until) {
-        String name = seed.isPresent() ? "seed" : "seed (" + Overrides.SEED_VARIABLE + ")";
-        return overrides(set, seed(console, set, seed).map(given -> new Fact("seed", name, given)), until);
-    }
-
-    /** The values that override the scenario file in all runs of a sweep. */
-    public static ImmutableList<Fact> overrides(List<String> set, Optional<String> until) {
-        return overrides(set, Optional.empty(), until);
-    }
-
-    private static ImmutableList<Fact> overrides(List<String> set, Optional<Fact> seed, Optional<String> until) {
-        Map<String, Fact> byPath = new LinkedHashMap<>();
-        for (String each : set) {
-            String path = each.substring(0, Math.max(0, each.indexOf('=')));
-            String value = each.substring(path.length() + 1);
-            byPath.put(path, Facts.fact(path, value.isEmpty() ? REMOVED : value));
-        }
-        seed.ifPresent(given -> byPath.put("seed", given));
-        until.ifPresent(given -> byPath.put("stop.at", Facts.fact("stop.at", given)));
-        return ImmutableList.copyOf(byPath.values());
     }
 }

@@ -6,6 +6,8 @@ import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.request.Setting;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
@@ -27,18 +29,6 @@ final class ParameterOptions {
 
     /** The names that some algorithms use for the two transports. */
     private static final ImmutableMap<String, String> TRANSPORTS = ImmutableMap.of("tcp", "stream", "udp", "datagram");
-
-    /** One option, with its path in each group. Only a sweep has several values. */
-    record Setting(String option, ImmutableList<String> paths, ImmutableList<String> values) {
-
-        boolean isVaried() {
-            return values.size() > 1;
-        }
-
-        Stream<String> with(String value) {
-            return paths.stream().map(path -> path + "=" + value);
-        }
-    }
 
     /** The parameter in one group. */
     private record Place(String algorithm, String path, ParamOption parameter) {}
@@ -69,11 +59,6 @@ final class ParameterOptions {
 
     static boolean isDeclared(OptionSpec option) {
         return KEY.equals(option.descriptionKey());
-    }
-
-    /** The paths of a parameter in all groups that have it. */
-    List<String> paths(String name) {
-        return Lists.transform(places(name), Place::path);
     }
 
     /** Whether an option sets a parameter. Gossip has {@code seeds} and Chord has {@code join}, but {@code --seeds} and {@code --join n6@40s} mean something else. */
@@ -188,7 +173,7 @@ final class ParameterOptions {
         List<String> several =
                 isSweep && !parameter.isList() && parameter.type() != String.class ? ValueList.split(text) : List.of();
         return new Setting(
-                option.longestName(),
+                new Edit.Given(option.longestName(), text),
                 ImmutableList.copyOf(Lists.transform(places, Place::path)),
                 (several.size() > 1 ? several.stream().distinct() : Stream.of(text))
                         .map(value -> yaml(parameter, value))

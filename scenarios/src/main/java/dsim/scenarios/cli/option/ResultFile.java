@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.file.KeptCopy;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.replay.SavedFile;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.FileBytes;
@@ -78,17 +79,15 @@ public final class ResultFile {
         if (isSpecial(file) || !Files.isRegularFile(file)) {
             return;
         }
-        try {
-            if (console.inputs().contain(file, console.directory(), true)
-                    || console.inputs().isCodeOfAProgram(file)) {
-                throw refusal("is also an input of this command");
-            } else if (isReadOnly(file)) {
-                throw refusal("is read-only");
-            } else if (StoredRuns.isStoredRun(file)) {
-                throw refusal("contains a stored run");
-            }
-        } catch (IOException e) {
-            throw unwritten(e);
+        if (console.inputs().contain(file, console.directory(), true)
+                || console.inputs().isCodeOfAProgram(file)) {
+            throw refusal("is also an input of this command");
+        } else if (isReadOnly(file)) {
+            throw refusal("is read-only");
+        } else if (SavedFile.kindOf(file) != SavedFile.NONE) {
+            throw refusal("contains a stored run");
+        } else if (!Files.isReadable(file)) {
+            throw refusal("cannot be read, so it may contain a stored run");
         }
     }
 

@@ -1,11 +1,9 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
-import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.Edit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option {@code --set}. */
@@ -21,8 +19,7 @@ public final class SetOption {
         return ImmutableList.copyOf(values);
     }
 
-    /** These values, together with a seed and the environment. */
-    public Overrides overrides(Console console, Optional<String> seed) {
-        return new Overrides(values(), seed, console.environment());
+    public List<Edit> edits() {
+        return values.stream().map(Edit::set).toList();
     }
 }

@@ -2,6 +2,7 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.request.Resolver;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,8 +99,7 @@ public final class Spellings {
         String word = words.get(at);
         return at == words.size() - 1
                 || words.get(at + 1).startsWith("--")
-                        && (console.algorithms().scenarios().has(word)
-                                || ScenarioSource.isYaml(word)
+                        && (Resolver.looksLikeScenario(console, word)
                                 || new File(console.directory().toAbsolutePath().toFile(), word).isDirectory());
     }
 }

@@ -48,13 +48,11 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
 
     private final Console console;
 
-    private final ScenarioSource source;
     private final Function<String, CommandSpec> commands;
 
     /** Creates a handler that can look into the scenario of a command, and into other commands by their names. */
-    public UsageErrorHandler(Console console, ScenarioSource source, Function<String, CommandSpec> commands) {
+    public UsageErrorHandler(Console console, Function<String, CommandSpec> commands) {
         this.console = console;
-        this.source = source;
         this.commands = commands;
     }
 
@@ -82,7 +80,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 return refuse(command, named(unknown) + ". " + advice.sentence(), Optional.empty());
             }
         }
-        Optional<OptionSuggester> suggester = OptionSuggester.of(console, source, command.getCommandSpec());
+        Optional<OptionSuggester> suggester = OptionSuggester.of(console, command.getCommandSpec());
         List<String> parameters = suggester
                 .filter(any -> ChangeOptions.areIn(command.getCommandSpec()))
                 .map(OptionSuggester::parameters)

@@ -3,7 +3,6 @@ package dsim.scenarios.cli.record;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.trial.Journal;
-import dsim.scenarios.workspace.CodeFingerprint;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
@@ -26,7 +25,7 @@ public record JournalPlace(Path path, Journal journal) {
      * @throws UsageException if the journal is in use or cannot be opened
      */
     public static JournalPlace open(Console console, String scenario, boolean anew) {
-        Build build = CodeFingerprint.of(console.algorithms());
+        Build build = console.build();
         String own = scenario + "." + build.fingerprint();
         Path path = file(exists(console, own) && !exists(console, scenario) ? own : scenario);
         for (int number = 1; ; number++) {

@@ -5,9 +5,11 @@ import dsim.algorithm.file.KeptCopy;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.option.ResultFile;
-import dsim.scenarios.cli.record.RequestedRun.Match;
+import dsim.scenarios.compare.RequestedRun;
+import dsim.scenarios.compare.RequestedRun.Match;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.request.Request;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.EventFile;
 import dsim.scenarios.run.RecordFolder;
@@ -16,7 +18,6 @@ import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
-import dsim.scenarios.workspace.CodeFingerprint;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
@@ -38,9 +39,9 @@ public final class RecordPlace {
     private final RunPlan plan;
     private final Optional<RecordFolder> asked;
 
-    private RecordPlace(RequestedRun request, RunPlan plan, Optional<RecordFolder> asked) {
-        this.console = request.console();
-        this.request = request;
+    private RecordPlace(Console console, Request request, RunPlan plan, Optional<RecordFolder> asked) {
+        this.console = console;
+        this.request = new RequestedRun(console, request);
         this.plan = plan;
         this.asked = asked;
     }
@@ -72,10 +73,10 @@ public final class RecordPlace {
      *
      * @throws UsageException if the requested directory contains other files
      */
-    public static RecordPlace of(RequestedRun request, Optional<Path> out, RunPlan plan) {
-        Path here = request.console().directory();
+    public static RecordPlace of(Console console, Request request, Optional<Path> out, RunPlan plan) {
+        Path here = console.directory();
         RecordPlace place =
-                new RecordPlace(request, plan, out.map(here::resolve).map(RecordFolder::new));
+                new RecordPlace(console, request, plan, out.map(here::resolve).map(RecordFolder::new));
         out.ifPresent(directory -> place.requireUsable(directory, place.asked.orElseThrow()));
         return place;
     }
@@ -144,8 +145,7 @@ public final class RecordPlace {
             RunResult result,
             long wallMillis,
             Optional<EventFile> events) {
-        String record = StoredRecord.print(
-                CodeFingerprint.of(console.algorithms()), run, changes, setAside.checks(), result, wallMillis);
+        String record = StoredRecord.print(console.build(), run, changes, setAside.checks(), result, wallMillis);
         try {
             if (asked.isEmpty()) {
                 return keepInRuns(

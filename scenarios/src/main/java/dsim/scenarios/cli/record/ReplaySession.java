@@ -1,0 +1,240 @@
+package dsim.scenarios.cli.record;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import dsim.document.Document;
+import dsim.document.SpaceTime;
+import dsim.reports.print.PlainText;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.Percent;
+import dsim.scenarios.cli.console.Progress;
+import dsim.scenarios.cli.option.DebugOption;
+import dsim.scenarios.cli.option.NarrationOptions;
+import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.RemoteSentences;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.Divergence;
+import dsim.scenarios.replay.MomentReplay;
+import dsim.scenarios.replay.RecordReplay;
+import dsim.scenarios.replay.RecordedRun;
+import dsim.scenarios.replay.RecordingFile;
+import dsim.scenarios.replay.RecordingReplay;
+import dsim.scenarios.replay.ReplayReport;
+import dsim.scenarios.replay.Verification;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.trace.TraceSink;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.MissingResourceException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+
+/** Shows one replay on the console: its progress, its narration and its report. The methods that replay return the exit code. */
+public final class ReplaySession implements Closeable {
+
+    private final Console console;
+    private final ReportOptions files;
+    private final NarrationOptions story;
+    private final Scenario scenario;
+    private final Optional<SpaceTimeRecorder> page;
+    private final HeldNarration narration;
+    private final Interruption interruption;
+    private final Progress progress;
+    private final List<TraceSink> sinks;
+
+    public ReplaySession(
+            Console console, ReportOptions files, NarrationOptions story, Scenario scenario, boolean isLive) {
+        this.console = console;
+        this.files = files;
+        this.story = story;
+        this.scenario = scenario;
+        this.page = files.page()
+                .map(any -> (isLive ? SpaceTimeRecorder.live() : SpaceTimeRecorder.simulated()).narrating(scenario));
+        this.narration = new HeldNarration(console);
+        this.interruption = new Interruption(console);
+        this.progress = new Progress(console);
+        this.sinks = Lists.newArrayList(interruption, progress);
+        page.ifPresent(sinks::add);
+    }
+
+    /** Lets a debugger attach to a program of the run. */
+    public ReplaySession with(DebugOption debug) {
+        debug.open(console, scenario, interruption).ifPresent(sinks::add);
+        return this;
+    }
+
+    /** Shows a record at an instant. If the replay differs, this method prints and returns nothing. */
+    public OptionalInt stopAt(long nanos, RecordedRun run) throws IOException {
+        MomentReplay moment = new MomentReplay(scenario, false, nanos);
+        narrateUntil(nanos);
+        return show(moment, moment.replay(run, page.isPresent(), sinks));
+    }
+
+    /** Like {@link #stopAt(long, RecordedRun)}, for a live run. */
+    public OptionalInt stopAt(long nanos, RecordingFile file) throws IOException, BrokenRecordException {
+        MomentReplay moment = new MomentReplay(scenario, true, nanos);
+        narrateUntil(nanos);
+        return show(moment, moment.replay(file, sinks));
+    }
+
+    private OptionalInt show(MomentReplay moment, Optional<MomentReplay.Verified> verified) throws IOException {
+        endRun();
+        if (verified.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        narration.print();
+        show(moment.report(
+                verified.get(),
+                story.nodes(scenario),
+                player(recorded -> recorded.diagram(verified.get().result()))));
+        return OptionalInt.of(ExitCode.OK);
+    }
+
+    private void show(Document report) {
+        files.print(console, report);
+        files.write(report);
+    }
+
+    public int replay(Path given, RecordedRun run) throws IOException, BrokenRecordException {
+        RunTimeline timeline = new RunTimeline();
+        if (files.isAsked() || files.isJson()) {
+            sinks.add(timeline);
+        }
+        narrateUntil(Long.MAX_VALUE);
+        Verification verification = verify(run);
+        RecordReplay replay = new RecordReplay(console, given, verification, timeline);
+        boolean differs = verification.difference().isPresent();
+        if (differs) {
+            narration.print();
+            files.print(console, ReplayReport.of(verification));
+        } else if (files.isJson()) {
+            files.print(console, replay.forFiles(Optional.empty()));
+        } else {
+            printIdentical(replay);
+        }
+        if (files.isAsked()) {
+            RunResult result = verification.replay().again();
+            Optional<SpaceTime> player =
+                    player(recorded -> recorded.diagram(result, again -> ScenarioRun.of(result.scenario(), again)));
+            files.write(replay.forFiles(player).with(replay.subject()));
+        }
+        return differs ? ExitCode.DIVERGED : ExitCode.OK;
+    }
+
+    /** The full report begins with the events, as the live command has printed them. */
+    public int replay(RecordingFile file) throws IOException, BrokenRecordException {
+        RecordingReplay replay = new RecordingReplay(file, console.clock()::read);
+        boolean narrates = story.isAsked() || (!console.screen().isBrief() && !files.isJson());
+        if (narrates) {
+            sinks.add(narration
+                    .begin(scenario)
+                    .following(story.nodes(scenario))
+                    .remarking(RemoteSentences.of(file.header().plan(), scenario))
+                    .adding(replay.sentences())
+                    .listening(Maps.filterValues(file.header().addresses(), address -> address.port() != 0)));
+        }
+        long begun = console.clock().read();
+        LiveReplayRun run = replay.run(sinks);
+        long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
+        endRun();
+        if (!run.isIdentical()) {
+            show(ReplayReport.of(run, Divergence.of(run).orElseThrow()));
+            return ExitCode.DIVERGED;
+        }
+        Document report;
+        try (Percent percent = new Percent(console, "percent", 100)) {
+            report = replay.report(
+                    run,
+                    wallMillis,
+                    player(recorded -> recorded.diagram(run.result().run())),
+                    percent.listener(interruption));
+        }
+        if (narrates) {
+            console.out().print(PlainText.escaped(report.title()) + "\n\n");
+            narration.print();
+        }
+        // In JSON, suggested commands would replace a section with the key "next", such as Bitcoin's next block.
+        Document data = report.withNext(ImmutableList.of());
+        Document text = report.summary().isEmpty() ? report : ReplayReport.withVerdictOfRun(report, report.summary());
+        files.print(console, files.isJson() ? data : text);
+        files.write(data);
+        return ExitCode.OK;
+    }
+
+    /** If the algorithm lacks data for the replay, the user still gets the stored results. */
+    private Verification verify(RecordedRun run) throws IOException, BrokenRecordException {
+        try {
+            Verification verification = Verification.of(run, sinks.toArray(TraceSink[]::new));
+            endRun();
+            Optional<String> modification = verification.modification();
+            if (modification.isPresent()) {
+                throw new BrokenRecordException(modification.get());
+            }
+            return verification;
+        } catch (MissingResourceException e) {
+            if (run.stored().isModified()) {
+                throw new BrokenRecordException("the record was modified");
+            }
+            show(ReplayReport.ofStored(run, e));
+            throw e;
+        }
+    }
+
+    private void printIdentical(RecordReplay replay) throws IOException {
+        Verification verification = replay.verification();
+        console.out().println(replay.identical());
+        PlainText remarks = new PlainText(console.screen().width());
+        verification.correctedResults().forEach(each -> remarks.paragraph("corrected", each));
+        verification
+                .run()
+                .stored()
+                .origin()
+                .programChanges(scenario)
+                .forEach(each -> remarks.paragraph("although", each));
+        console.out().print(remarks);
+        narration.print();
+        files.print(console, replay.forTerminal());
+    }
+
+    private void narrateUntil(long nanos) throws IOException {
+        if (story.isAsked() && !files.isJson()) {
+            sinks.add(narration.begin(scenario).following(story.nodes(scenario)).until(nanos));
+        }
+    }
+
+    private Optional<SpaceTime> player(Function<SpaceTimeRecorder, SpaceTime> drawing) {
+        return page.map(drawing).map(diagram -> story.selectIn(diagram, scenario));
+    }
+
+    /** Clears the progress. An interrupted replay gets no report. */
+    private void endRun() {
+        progress.close();
+        if (interruption.isWanted()) {
+            throw new RunStoppedException("interrupted");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (interruption;
+                narration) {
+            progress.close();
+            if (interruption.isWanted()) {
+                console.report("interrupted: the replay is incomplete");
+            }
+        }
+    }
+}

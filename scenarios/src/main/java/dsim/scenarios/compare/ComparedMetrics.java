@@ -1,0 +1,102 @@
+package dsim.scenarios.compare;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
+import dsim.algorithm.MetricDefinition;
+import dsim.document.Value;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.Lab;
+import dsim.scenarios.run.Measured;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Results;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/** The metrics that two runs have in common, the most telling first. */
+public record ComparedMetrics(ImmutableList<Pair> pairs) {
+
+    /** The values of one metric in both runs. */
+    public record Pair(String name, String unit, Value a, Value b) {
+
+        public String label() {
+            return unit.isEmpty() ? name : name + " [" + unit + "]";
+        }
+
+        boolean differs() {
+            return !a.equals(b);
+        }
+    }
+
+    /** Compares two results. The run, which belongs to either result, gives the order and the units. */
+    public static ComparedMetrics of(RunResult run, Results a, Results b) {
+        ImmutableList.Builder<Pair> pairs = ImmutableList.builder();
+        for (String name : inOrder(run)) {
+            Results.Key key = new Results.Key(Results.METRICS, name, Results.VALUE);
+            Measured metric = run.metrics().get(name);
+            if (metric != null
+                    && a.values().containsKey(key)
+                    && b.values().containsKey(key)
+                    && (metric.samples() > 0 && metric.value().isPresent()
+                            || !a.number(key).equals(b.number(key)))) {
+                pairs.add(new Pair(
+                        name, metric.unit().symbol(), number(a.number(key), metric), number(b.number(key), metric)));
+            }
+        }
+        return new ComparedMetrics(pairs.build());
+    }
+
+    /** The lab's own number, the metrics that the scenario names, the metrics of its algorithms, and then all others. */
+    private static List<String> inOrder(RunResult run) {
+        Scenario scenario = run.scenario();
+        return Streams.concat(
+                        Lab.ALL.stream()
+                                .filter(lab -> lab.scenario().equals(scenario.name()))
+                                .map(Lab::metric),
+                        scenario.measures().stream().map(MetricDefinition::name),
+                        metricsOfAlgorithms(scenario),
+                        Stream.of("messages.sent"),
+                        run.metrics().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> metricsOfAlgorithms(Scenario scenario) {
+        return scenario.algorithms().stream()
+                .flatMap(algorithm -> algorithm.metrics().stream())
+                .map(MetricDefinition::name);
+    }
+
+    private static Value number(OptionalDouble value, Measured metric) {
+        return value.isPresent()
+                ? new Value.Quantity(
+                        value.getAsDouble(),
+                        value.getAsDouble() % 1 == 0 ? 0 : 3,
+                        metric.unit().symbol())
+                : Value.NONE;
+    }
+
+    /**
+     * The metrics that a recording and its model measure alike. The model's totals include the servers that it adds, and the model
+     * knows values that a live run cannot know.
+     */
+    ComparedMetrics ofRecording(Scenario recorded, Scenario model) {
+        boolean addsServers = model.groups().size() > recorded.groups().size();
+        return new ComparedMetrics(pairs.stream()
+                .filter(pair -> !pair.a().equals(Value.NONE))
+                .filter(pair -> !addsServers || metricsOfAlgorithms(recorded).anyMatch(pair.name()::equals))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    public List<Pair> different() {
+        return pairs.stream().filter(Pair::differs).toList();
+    }
+
+    /** The first metric, even if it is equal in both runs, and then the metrics that differ. */
+    public List<Pair> leading(int count) {
+        return Stream.concat(pairs.stream().limit(1), different().stream())
+                .distinct()
+                .limit(count)
+                .toList();
+    }
+}

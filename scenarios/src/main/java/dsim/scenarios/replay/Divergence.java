@@ -1,0 +1,124 @@
+package dsim.scenarios.replay;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
+import dsim.document.Answer;
+import dsim.document.Facts;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.scenarios.hunt.Repetition;
+import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.Results;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A stored run that this build does not repeat.
+ *
+ * @param digest the stored digest; empty for a truncated recording
+ * @param stored the stored results; a recording has none
+ * @param again the run of this build
+ * @param isOfThisBuild whether the very same code has stored it
+ */
+public record Divergence(
+        Origin origin, String digest, Optional<Results> stored, RunResult again, boolean isOfThisBuild) {
+
+    private static final String CAUSES_IN_ACTORS = "Possible causes are random numbers or clocks that do not come from"
+            + " the Context, static fields, threads, the order of a HashSet or Set.of, an edited input file, or a defect of dsim.";
+
+    private static final String CAUSES_IN_PROGRAMS = "Possible causes are a file or package that has changed and has no"
+            + " hash, a path or another fact of the real machine that a program uses, native code that draws random numbers, or a defect of dsim.";
+
+    /** The recorded run, if the replay differs from it. */
+    public static Optional<Divergence> of(LiveReplayRun replay) {
+        return replay.isIdentical()
+                ? Optional.empty()
+                : Optional.of(new Divergence(
+                        replay.recording().origin(),
+                        replay.digest().orElse(""),
+                        Optional.empty(),
+                        replay.result().run(),
+                        false));
+    }
+
+    private boolean isUnexplained() {
+        return isOfThisBuild
+                && !digest.equals(again.digest())
+                && origin.causes(again.scenario()).isEmpty();
+    }
+
+    /** Why the runs differ, and what to do about it. */
+    Answer answer() {
+        if (!isUnexplained()) {
+            return Answer.of(
+                    "This build does not repeat the stored run: " + why() + ".", "It is reproduced by " + origin + ".");
+        }
+        return Answer.of(
+                "The build that wrote this record does not repeat it, and dsim cannot determine why.",
+                Repetition.firstDifference(again.scenario()).orElse(""),
+                again.scenario().hasPrograms() ? CAUSES_IN_PROGRAMS : CAUSES_IN_ACTORS);
+    }
+
+    /** Why the runs differ, as far as that is known. */
+    public String why() {
+        if (isUnexplained()) {
+            return "the cause is unknown";
+        }
+        boolean differsInResultsOnly = stored.isPresent() && digest.equals(again.digest());
+        ImmutableList<String> causes =
+                differsInResultsOnly ? origin.programChanges(again.scenario()) : origin.causes(again.scenario());
+        return causes.isEmpty() ? "no declared correction accounts for the difference" : String.join("; ", causes);
+    }
+
+    /** A warning for commands that show the events of {@link #again} in place of the stored ones. */
+    public String warning(String name) {
+        return "'" + name + "' cannot be repeated bit for bit (" + why() + "): its events are those of a new run"
+                + (isUnexplained() ? "" : "; the stored run is reproduced by " + origin);
+    }
+
+    /** The reason, and verdict, checks, faults and metrics side by side. */
+    ImmutableList<Section> sections() {
+        Results now = Results.of(again);
+        return ImmutableList.of(
+                Facts.of(
+                        "",
+                        "",
+                        Facts.fact("why", why()),
+                        new Facts.Fact("reproducedBy", isUnexplained() ? "" : "reproduced by", origin)),
+                table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
+                table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
+                table(now, "comparedFaults", "Faults", key -> isCompared(key, Results.FAULTS)),
+                metrics());
+    }
+
+    Table metrics() {
+        return table(Results.of(again), "comparedMetrics", "Metrics", key -> isCompared(key, Results.METRICS));
+    }
+
+    /** Values that releases have added since the record was written are left out. */
+    private boolean isCompared(Results.Key key, String field) {
+        return key.field().equals(field)
+                && stored.map(results -> results.values().containsKey(key)).orElse(true);
+    }
+
+    private Table table(Results now, String name, String title, Predicate<Results.Key> isShown) {
+        Results before = stored.orElseGet(() -> new Results(ImmutableMap.of()));
+        List<Results.Key> keys = Sets.union(
+                        before.values().keySet(), now.values().keySet())
+                .stream()
+                .filter(isShown)
+                .sorted(Comparator.comparing(Results.Key::name)
+                        .thenComparing(key -> !key.part().equals(Results.VALUE)))
+                .toList();
+        return Table.of(name, keys.isEmpty() ? "" : title, keys)
+                .words("name", "name", key -> key)
+                .numbers("recorded", stored.isPresent() ? "recorded" : "", before::shown)
+                .numbers("now", "now", now::shown)
+                .build();
+    }
+}

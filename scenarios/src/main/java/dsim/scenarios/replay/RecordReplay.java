@@ -1,0 +1,93 @@
+package dsim.scenarios.replay;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
+import dsim.document.Command;
+import dsim.document.Document;
+import dsim.document.Facts;
+import dsim.document.Numbers;
+import dsim.document.Paragraphs;
+import dsim.document.SpaceTime;
+import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.compile.Untested;
+import dsim.scenarios.hunt.Suspect;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.workspace.Workspace;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The reports about the replay of a record. If the replay is identical, they contain the report that {@code run} prints.
+ *
+ * @param given the name by which the user knows the record
+ */
+public record RecordReplay(Workspace workspace, Path given, Verification verification, RunTimeline timeline) {
+
+    /** The report of an identical replay for a terminal. */
+    public Document forTerminal() {
+        RunReport report = report();
+        if (Files.isRegularFile(SavedFile.locate(workspace, given))) { // a pipe cannot be read again
+            report.next(workspace.call().with("export", given.toString(), "--format", "scenario"));
+            Suspect.of(result()).ifPresent(node -> report.next(command("--debug", node)));
+        }
+        Document run = withUntested(report);
+        return ReplayReport.withVerdictOfRun(run, run.summary() + "; the replay is identical");
+    }
+
+    /** The report for JSON, CSV and the page. */
+    public Document forFiles(Optional<SpaceTime> diagram) {
+        RunReport report = report().diagram(diagram).next(command());
+        if (verification.difference().isPresent()) {
+            report.sections(ReplayReport.of(verification).sections());
+        } else {
+            report.sections(ImmutableList.of(
+                            new Paragraphs("corrected", "Corrected results", verification.correctedResults())))
+                    .fact(Facts.fact("replay", identical()));
+        }
+        return withUntested(report);
+    }
+
+    /** Says which run the verdict on a page is about. */
+    public Answer subject() {
+        return Answer.of(
+                verification.difference().isPresent()
+                        ? "The replay differs from the record, and the verdict is about the new run."
+                        : "The replay is identical, and the verdict is about the recorded run.");
+    }
+
+    /** The first line about an identical replay. */
+    public String identical() {
+        return "identical: " + Numbers.grouped(result().events()) + " events, digest " + result().digest() + ", by "
+                + RecordedRun.versions(verification.run().stored().origin());
+    }
+
+    private RunResult result() {
+        return verification.replay().again();
+    }
+
+    private Command command(String... options) {
+        return workspace
+                .call()
+                .with(ImmutableList.<String>builder()
+                        .addAll(Consent.replay(given.toString(), result().scenario()))
+                        .add(options)
+                        .build());
+    }
+
+    private RunReport report() {
+        RunReport report = new RunReport(result()).charts(timeline);
+        Optional<Changes> changes = verification.run().stored().changes();
+        return changes.map(Changes::asOverrides).map(report::overrides).orElseGet(report::unknownOverrides);
+    }
+
+    private Document withUntested(RunReport report) {
+        RecordedRun run = verification.run();
+        return Untested.of(run.reading())
+                .and(Untested.of(new SetAside(run.stored().setAside())))
+                .addTo(report.document());
+    }
+}

@@ -1,0 +1,182 @@
+package dsim.scenarios.replay;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RecordFolder;
+import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.Build;
+import dsim.scenarios.stored.Correction;
+import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.StoredRecord;
+import dsim.scenarios.workspace.BuildVersion;
+import dsim.scenarios.workspace.InputFile;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.Diagnostic;
+import dsim.scenarios.yaml.FileBytes;
+import dsim.scenarios.yaml.ResourceLoader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The record of a simulated run.
+ *
+ * @param reading the definition of the record, compiled with the current defaults
+ * @param directory the directory in which the definition was compiled
+ * @param log the event log in the same directory, if it exists
+ * @param isOfThisBuild whether the record names the running program as its origin
+ */
+public record RecordedRun(
+        StoredRecord stored,
+        RunRecord record,
+        ParseResult reading,
+        Path directory,
+        Optional<Path> log,
+        boolean isOfThisBuild) {
+
+    private static final int MEBIBYTES_MAX = 256;
+
+    /**
+     * Reads a record.
+     *
+     * @throws UsageException if the record does not exist
+     * @throws BrokenRecordException if it is invalid, or of a later release
+     */
+    public static RecordedRun read(Workspace workspace, Path given, Consent consent) throws BrokenRecordException {
+        return compile(workspace, given, open(workspace, given), consent);
+    }
+
+    private static byte[] content(Path file) throws IOException {
+        int most = MEBIBYTES_MAX << 20;
+        if (Files.size(file) <= most) { // the size of a pipe shows only when it is read
+            byte[] content = FileBytes.upTo(most + 1, file);
+            if (content.length <= most) {
+                return content;
+            }
+        }
+        throw new UsageException(
+                "'" + file + "' has more than " + MEBIBYTES_MAX + " MiB; expected the record of a run");
+    }
+
+    /** The first half of {@link #read}, which tells who wrote the record. */
+    public static StoredRecord open(Workspace workspace, Path given) throws BrokenRecordException {
+        Path file = SavedFile.locate(workspace, given);
+        workspace.inputs().read(file);
+        try {
+            return StoredRecord.parse(content(file));
+        } catch (OutOfMemoryError e) {
+            throw new UsageException(InputFile.outOfMemory(file.toString()));
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            throw new UsageException(
+                    file.endsWith(given)
+                            ? "no such file or directory: '" + given + "'"
+                            : "'" + given + "' contains no record of a run");
+        } catch (IOException e) {
+            throw new UsageException("the record in '" + given + "' cannot be read: " + IoErrors.of(e));
+        }
+    }
+
+    /** The second half of {@link #read}. */
+    public static RecordedRun compile(Workspace workspace, Path given, StoredRecord stored, Consent consent)
+            throws BrokenRecordException {
+        Build build = workspace.build();
+        stored.origin().requireReadableBy(build);
+        RunRecord record = RunRecord.parse(stored.text());
+        String name = record.plan().name() + ".yaml";
+        String definition = stored.origin().definition(record.plan().definition());
+        Path directory = workspace.directory();
+        if (stored.origin().programs().isPresent()) {
+            consent.require(given);
+            directory = directoryOfPrograms(workspace, given, name, definition, stored.origin())
+                    .orElse(directory);
+        }
+        ParseResult reading = stored.origin().programs().isPresent()
+                ? withPrograms(directory, workspace, name, definition)
+                : new ScenarioReader(workspace.algorithms()).read(name, definition);
+        if (reading.scenario().isEmpty()) {
+            Diagnostic first = reading.problems().get(0);
+            throw new BrokenRecordException("line " + first.place().line() + " of its definition is invalid"
+                    + (stored.origin().build().equals(build) ? "" : " (recorded by " + stored.origin() + ")") + ": "
+                    + first.sentence());
+        }
+        workspace.inputs().run(reading.orThrow());
+        boolean isOfThisBuild = stored.origin().equals(Origin.of(build, reading.orThrow()));
+        return new RecordedRun(
+                stored,
+                record,
+                reading,
+                directory,
+                new RecordFolder(SavedFile.locate(workspace, given).resolveSibling("")).events(),
+                isOfThisBuild);
+    }
+
+    private static ParseResult withPrograms(Path directory, Workspace workspace, String name, String definition)
+            throws BrokenRecordException {
+        ParseResult reading = readIn(directory, workspace, name, definition);
+        if (reading.scenario().isEmpty()) {
+            throw new BrokenRecordException(reading.problems().get(0).sentence()
+                    + ". A record does not contain its programs: use it in the directory where it was made");
+        }
+        return reading;
+    }
+
+    /** The nearest directory above a record from which the paths in its definition lead to its programs. */
+    static Optional<Path> directoryOfPrograms(
+            Workspace workspace, Path given, String name, String definition, Origin origin) {
+        return Stream.iterate(
+                        SavedFile.locate(workspace, given)
+                                .toAbsolutePath()
+                                .normalize()
+                                .getParent(),
+                        Objects::nonNull,
+                        Path::getParent)
+                .filter(directory -> readIn(directory, workspace, name, definition)
+                        .scenario()
+                        .filter(origin::findsPrograms)
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Compiles a definition as if it were a file in a directory. This runs no program. */
+    public static ParseResult readIn(Path directory, Workspace workspace, String name, String definition) {
+        ImmutableMap<String, byte[]> scenario = ImmutableMap.of(name, definition.getBytes(StandardCharsets.UTF_8));
+        return new ScenarioReader(workspace.algorithms())
+                .read(name, ResourceLoader.folder(directory, scenario), Overrides.none());
+    }
+
+    /** The scenario that the record defines. */
+    public Scenario scenario() {
+        return record.plan().until().map(reading.orThrow()::until).orElseGet(reading::orThrow);
+    }
+
+    /** The corrections since the record was written. */
+    ImmutableList<Correction> corrections() {
+        return stored.origin().corrections(scenario());
+    }
+
+    /** This record beside a run that differs from it. */
+    public Divergence beside(RunResult again) {
+        return new Divergence(stored.origin(), record.digest(), Optional.of(stored.results()), again, isOfThisBuild());
+    }
+
+    /** The current version and, if different, the version that wrote a file. */
+    public static String versions(Origin recorded) {
+        String own = BuildVersion.number();
+        String other = recorded.build().release();
+        return "dsim " + own + (own.equals(other) ? "" : " (recorded by dsim " + other + ")");
+    }
+}

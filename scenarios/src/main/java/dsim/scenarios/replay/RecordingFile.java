@@ -1,0 +1,75 @@
+package dsim.scenarios.replay;
+
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.ObserverClock;
+import dsim.scenarios.live.RecordedScenario;
+import dsim.scenarios.live.Recording;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.workspace.Workspace;
+import dsim.trace.TraceSink;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The recording of a live run, of which only the first line has been read. */
+public record RecordingFile(Workspace workspace, Path path, Recording header, Scenario scenario) {
+
+    /** The text of a scenario that imitates a live run, and the result of that live run. */
+    public record Model(String yaml, RunResult live) {}
+
+    public static RecordingFile open(Workspace workspace, Path path) throws BrokenRecordException, IOException {
+        try (Reader text = reader(path)) {
+            Recording header = Recording.read(text, workspace.build());
+            return new RecordingFile(workspace, path, header, LiveReplayRun.scenario(header, workspace.algorithms()));
+        }
+    }
+
+    /** Invalid UTF-8 is replaced: a recording may be truncated inside a character. */
+    private static Reader reader(Path path) throws IOException {
+        return new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_8);
+    }
+
+    /** Replays all steps, without the observer of the live command. */
+    public LiveReplayRun replay(TraceSink... listeners) throws BrokenRecordException, IOException {
+        return replay(new ObserverClock(() -> 0), listeners);
+    }
+
+    LiveReplayRun replay(ObserverClock clock, TraceSink... listeners) throws BrokenRecordException, IOException {
+        try (Reader text = reader(path)) {
+            return LiveReplayRun.of(text, workspace.algorithms(), workspace.build(), clock, listeners);
+        }
+    }
+
+    /**
+     * Replays the recording, and builds its model.
+     *
+     * @throws BrokenRecordException with the reason if there is no model
+     */
+    public Model model() throws BrokenRecordException, IOException {
+        Optional<RecordedMode<?, ?>> mode = RecordedMode.of(workspace, header);
+        RecordedScenario model = new RecordedScenario(
+                header, scenario, mode.isPresent() ? Optional.of(mode.get().model()) : Optional.empty());
+        try {
+            LiveReplayRun replay = replay(model);
+            if (!replay.isIdentical()) {
+                throw new BrokenRecordException("its replay differs: see 'replay " + path + "'");
+            }
+            String text = model.text(replay.result().end().duration());
+            ParseResult reading = new ScenarioReader(workspace.algorithms()).read("model.yaml", text);
+            if (reading.scenario().isEmpty()) {
+                throw new BrokenRecordException(reading.problems().get(0).sentence());
+            }
+            return new Model(text, replay.result().run());
+        } catch (IllegalArgumentException e) {
+            throw new BrokenRecordException(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.scenarios.compile.Postponement;
+import dsim.scenarios.compile.ShortFault;
+import dsim.scenarios.model.PlannedAction;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How the faults of the command line fit into the plan of a scenario. */
+public final class FaultPlan {
+
+    private static final int QUOTED_MAX = 3;
+
+    private FaultPlan() {}
+
+    public static List<String> faults(Tree.Mapping scenario) {
+        return scenario.mappingsIn("faults").values().stream().map(FlowText::of).toList();
+    }
+
+    /** Says which faults a new list has replaced. Whoever empties the list knows that the faults are gone. */
+    static Optional<String> replaced(Tree.Mapping written, Tree.Mapping changed) {
+        List<String> now = faults(changed);
+        List<String> gone =
+                faults(written).stream().filter(fault -> !now.contains(fault)).toList();
+        return gone.isEmpty() || now.isEmpty()
+                ? Optional.empty()
+                : Optional.of("--set has replaced the scenario's own " + (gone.size() == 1 ? "fault " : "faults ")
+                        + String.join(", ", Iterables.limit(gone, QUOTED_MAX))
+                        + (gone.size() > QUOTED_MAX ? " and others" : "")
+                        + ". To add a fault instead, use --crash, --partition or --set 'faults["
+                        + faults(written).size() + "]={...}'");
+    }
+
+    /** Says that an added crash has become the target of a planned fault, because it is the last crash before that fault. */
+    static Optional<String> redirected(Scenario scenario, int ownFaults) {
+        List<FaultSchedule.Entry> all = scenario.faults().entries();
+        Optional<FaultSchedule.Entry> addedCrash = Optional.empty();
+        for (FaultSchedule.Entry entry :
+                ImmutableList.sortedCopyOf(Comparator.comparing(FaultSchedule.Entry::at), all)) {
+            if (entry.fault().kind().takesDown()) {
+                addedCrash = Optional.of(entry).filter(crash -> all.indexOf(crash) >= ownFaults);
+            } else if (addedCrash.isPresent()
+                    && entry.fault() instanceof Fault.OfNodes fault
+                    && fault.nodes() instanceof Target.LastCrashed) {
+                return Optional.of("the scenario's own fault '" + entry.text() + "' at " + text(entry.at())
+                        + " now refers to your '" + addedCrash.get().text()
+                        + "'. To run only your faults, add --set 'faults=[]'");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Says that a fault comes after all reads and writes of the workload. */
+    static Optional<String> afterLastRequest(Scenario scenario, ShortFault fault) {
+        if (scenario.algorithms().stream()
+                .allMatch(algorithm -> algorithm.history().isEmpty())) {
+            return Optional.empty();
+        }
+        return scenario.withDrawnRequests().workload().stream()
+                .map(PlannedAction::at)
+                .max(Comparator.naturalOrder())
+                .filter(last -> last.compareTo(begin(fault)) < 0)
+                .map(last ->
+                        "no request of the workload follows " + fault.option().flag() + " " + fault.text()
+                                + ". To see how the fault affects requests, let it begin before " + text(last));
+    }
+
+    /** Says that an end cuts off a fault or a request only because it was postponed. */
+    static Optional<String> postponedBeyond(Duration end, Tree.Mapping written, Scenario scenario) {
+        long meantToBeLater = Stream.concat(
+                        Postponement.writtenTimes(written, "faults"), Postponement.writtenTimes(written, "workload"))
+                .filter(at -> at.compareTo(end) > 0)
+                .count();
+        List<Duration> later = Stream.concat(
+                        scenario.faults().entries().stream().map(FaultSchedule.Entry::at),
+                        scenario.workload().stream().map(PlannedAction::at))
+                .filter(at -> at.compareTo(end) > 0)
+                .toList();
+        return later.size() <= meantToBeLater
+                ? Optional.empty()
+                : Optional.of("the run ends at " + text(end)
+                        + ", but its faults or requests wait for the larger group or the slower network until "
+                        + text(Collections.max(later)) + ". Choose a later end");
+    }
+
+    /** A time for an example: 5 s after the last node has started, or earlier in a short run. */
+    static String exampleTime(Scenario scenario) {
+        Duration started = scenario.groups().stream()
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                .reduce(Duration.ZERO, Comparators::max);
+        Duration time = Duration.ofSeconds(started.toSeconds() + 5);
+        return text(scenario.stop()
+                .at()
+                .map(end -> Comparators.min(time, end.dividedBy(2)))
+                .orElse(time));
+    }
+
+    /** The last start among the nodes and groups that a fault names, if none of them starts before the fault. */
+    static Optional<Duration> startAfter(ShortFault fault, Scenario scenario) {
+        List<Duration> starts = scenario.groups().stream()
+                .flatMap(group -> group.numbers().entrySet().stream()
+                        .filter(node -> fault.nodes().contains(group.name())
+                                || fault.nodes().contains(node.getKey().host()))
+                        .map(node -> group.start().of(node.getValue() - 1)))
+                .toList();
+        Duration begin = begin(fault);
+        return starts.stream().anyMatch(start -> start.compareTo(begin) < 0)
+                ? Optional.empty()
+                : starts.stream().max(Comparator.naturalOrder());
+    }
+
+    static Duration begin(ShortFault fault) {
+        return ValueTypes.DURATION.parse(fault.at());
+    }
+
+    static Duration end(ShortFault fault) {
+        return begin(fault).plus(ValueTypes.DURATION.parse(fault.lasting().orElse("0s")));
+    }
+
+    public static String text(Duration time) {
+        return Quantity.DURATION.text(time.toNanos());
+    }
+}

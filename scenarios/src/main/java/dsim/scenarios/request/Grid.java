@@ -1,0 +1,138 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.document.Facts.Fact;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.TreePath;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A request with the short options and parameters of a command line. In a sweep, these options may have several values.
+ *
+ * @param request contains the edits of all settings that have one value
+ */
+public record Grid(Request request, ImmutableList<Setting> settings) {
+
+    /**
+     * Adds options to a request that has the values of {@code --set}.
+     *
+     * @throws UsageException if an option is invalid, or contradicts another option
+     */
+    public static Grid of(Workspace workspace, Request base, List<Setting> parameters, List<Edit.Given> shortOptions) {
+        for (Setting parameter : parameters) {
+            for (Edit edit : base.edits()) {
+                if (parameter.paths().contains(edit.path())) {
+                    throw parameter.contradiction(edit.given());
+                }
+            }
+        }
+        Request withParameters = base.with(Setting.fixed(parameters));
+        List<Setting> shortSettings = ShortSettings.of(workspace, withParameters, shortOptions);
+        return new Grid(
+                withParameters.with(Setting.fixed(shortSettings)).lengthened(),
+                ImmutableList.copyOf(Iterables.concat(shortSettings, parameters)));
+    }
+
+    /** The request of a command that is no sweep, and so refuses lists of values. */
+    public Request single(Workspace workspace) {
+        for (Setting setting : settings) {
+            if (setting.isVaried()) {
+                throw workspace.refusal(
+                        setting.given() + ": only a sweep takes several values:",
+                        ImmutableList.copyOf(Iterables.concat(List.of("sweep", request.name()), arguments())));
+            }
+        }
+        return request;
+    }
+
+    /** The values that override the scenario file in all runs. */
+    public ImmutableList<Fact> facts() {
+        return request.unchanged()
+                .with(request.edits())
+                .withEnd(request.until())
+                .facts();
+    }
+
+    public boolean varies() {
+        return settings.stream().anyMatch(Setting::isVaried);
+    }
+
+    /** Like {@link Request#valid}, for the request of this grid or of a point. */
+    public ParseResult valid(Request point) {
+        return point.reader().valid(point, varies());
+    }
+
+    /**
+     * The values of a sweep by their paths. Lists on the command line replace the grid of the file, and a single value fixes its path.
+     *
+     * @throws UsageException if {@code --vary} would undo another option
+     */
+    public ImmutableMap<String, ImmutableList<String>> varied(
+            Map<String, ImmutableList<String>> ofVary, Map<String, ImmutableList<String>> ofFile) {
+        Map<String, ImmutableList<String>> varied =
+                new LinkedHashMap<>(ofVary.isEmpty() && !varies() ? ofFile : ofVary);
+        for (Setting setting : settings) {
+            Predicate<String> isSet = path -> setting.isShort()
+                    ? TreePath.contains(path, setting.path())
+                    : setting.paths().contains(path);
+            for (String path : ofVary.keySet()) {
+                if (isSet.test(path)) {
+                    throw setting.contradiction("--vary " + path);
+                }
+            }
+            varied.keySet().removeIf(isSet);
+            if (setting.isVaried()) {
+                varied.put(setting.path(), setting.values());
+            }
+        }
+        return ImmutableMap.copyOf(varied);
+    }
+
+    /** The request for one point. The seed of the file is ignored, since the sweep sets its own seeds. */
+    public Request at(Map<String, String> values) {
+        List<Edit> edits = Lists.newArrayList(Edit.ofDsim("sweep="));
+        values.forEach((path, value) -> edits.addAll(edits(path, value)));
+        return request.with(edits).withSeed(Optional.of("1"));
+    }
+
+    private List<Edit> edits(String path, String value) {
+        String text = path + "=" + value;
+        return settings.stream()
+                .filter(setting -> setting.path().equals(path))
+                .findFirst()
+                .map(setting -> setting.edits(value))
+                .orElseGet(() -> List.of(new Edit(Edit.Author.USER, new Edit.Given(Edit.VARY, text), text)));
+    }
+
+    /** The options that repeat all edits, including the lists of values. */
+    public List<String> arguments() {
+        return Stream.concat(
+                        settings.stream()
+                                .filter(Setting::isVaried)
+                                .flatMap(setting -> setting.given().words().stream()),
+                        request.arguments().stream())
+                .toList();
+    }
+
+    /** The options for the further values of one run. A value that a short option has varied gets that option again. */
+    public List<String> argumentsOf(List<String> further) {
+        return further.stream()
+                .map(Edit::set)
+                .flatMap(each -> edits(each.path(), each.text()).stream())
+                .flatMap(edit -> edit.shortOption().isPresent()
+                        ? ShortOption.arguments(request.unchanged().tree(), edit.path(), edit.text()).stream()
+                        : Request.longForms(Stream.of(edit)))
+                .toList();
+    }
+}

@@ -1,0 +1,103 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.ProgramPaths;
+import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.Consent;
+import dsim.scenarios.replay.RecordExport;
+import dsim.scenarios.replay.RecordedRun;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.stored.EditHistory;
+import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.ResolvedText;
+import dsim.scenarios.yaml.YamlText;
+import dsim.trace.TraceSink;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The record of a simulated run. */
+public final class RecordSource extends SavedSource {
+
+    private final Supplier<RecordedRun> run;
+    private final Supplier<EditHistory> history;
+
+    RecordSource(Workspace workspace, String argument, Consent consent) {
+        super(workspace, argument);
+        this.run = once(() -> RecordedRun.read(workspace, Path.of(argument), consent));
+        this.history = once(this::restore);
+    }
+
+    /** The written scenario counts only if it still gives the recorded definition, because a later release may have other defaults. */
+    private EditHistory restore() throws BrokenRecordException {
+        if (run().stored().isModified()) {
+            throw new BrokenRecordException("the record was modified");
+        }
+        EditHistory found = InferredHistory.of(workspace, run());
+        String definition = run().reading().definition().orElseThrow();
+        boolean isFaithful = RecordedRun.readIn(run().directory(), workspace, file(), found.written())
+                .definition()
+                .equals(Optional.of(definition));
+        String text = isFaithful ? found.written() : definition;
+        return new EditHistory(found.edits(), scenario().hasPrograms() ? withPathsFromHere(text) : text);
+    }
+
+    private String withPathsFromHere(String text) {
+        Path home = run().directory().toAbsolutePath();
+        return ResolvedText.of(ProgramPaths.map(
+                YamlText.mapping(text).orElseThrow(),
+                path -> RecordExport.seenFrom(workspace.directory(), home.resolve(path))));
+    }
+
+    public RecordedRun run() {
+        return run.get();
+    }
+
+    @Override
+    public String yaml() {
+        return history.get().written();
+    }
+
+    @Override
+    public ImmutableList<Edit> edits() {
+        return history.get().edits();
+    }
+
+    @Override
+    public SetAside setAside() {
+        return new SetAside(run().stored().setAside());
+    }
+
+    @Override
+    public Optional<Duration> cut() {
+        return run().record().plan().until();
+    }
+
+    @Override
+    String export(Path directory) {
+        return usable(() -> new RecordExport(workspace, Path.of(argument())).text(directory));
+    }
+
+    @Override
+    public Scenario scenario() {
+        return run().scenario();
+    }
+
+    @Override
+    public Execution execute(TraceSink... sinks) {
+        return usable(() -> {
+            RunResult again = ScenarioRun.of(scenario(), sinks);
+            if (again.digest().equals(run().record().digest())) {
+                return new Execution(again, Optional.empty());
+            } else if (run().stored().isModified()) {
+                throw new BrokenRecordException("its replay differs: see 'replay " + argument() + "'");
+            }
+            return new Execution(again, Optional.of(run().beside(again)));
+        });
+    }
+}

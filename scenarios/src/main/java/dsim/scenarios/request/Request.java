@@ -1,0 +1,198 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.document.Facts;
+import dsim.document.Facts.Fact;
+import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.Consent;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.workspace.InputFile;
+import dsim.scenarios.yaml.Tree;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The run that a command asks for: a source, its edits, a seed and an end.
+ *
+ * @param overrides the edits and the seed of this command; a saved source also has earlier edits
+ * @param until the valid value of {@code --until}
+ */
+public record Request(RequestReader reader, RunSource source, Overrides overrides, Optional<String> until) {
+
+    /** The word by which the user has named the source. */
+    public String name() {
+        return source.argument();
+    }
+
+    public ImmutableList<Edit> edits() {
+        return overrides.edits();
+    }
+
+    public Request with(List<Edit> further) {
+        return new Request(reader, source, overrides.with(further), until);
+    }
+
+    public Request with(Edit further) {
+        return with(List.of(further));
+    }
+
+    public Request withSeed(Optional<String> seed) {
+        return new Request(reader, source, seed.map(overrides::withSeed).orElse(overrides), until);
+    }
+
+    public Request withEnd(Optional<String> time) {
+        return new Request(reader, source, overrides, time);
+    }
+
+    public Request withSource(RunSource other) {
+        return new Request(reader, other, overrides, until);
+    }
+
+    /** The source alone, even without the seed from the environment. */
+    public Request unchanged() {
+        return new Request(reader, source, Overrides.none(), Optional.empty());
+    }
+
+    public boolean isChanged() {
+        return !edits().isEmpty() || overrides.seed().isPresent() || until.isPresent();
+    }
+
+    /** This request with enough time after its added faults. See {@link RunLength}. */
+    Request lengthened() {
+        return addsFaults()
+                ? RunLength.laterEnd(tree(), source.edits(), edits())
+                        .map(this::with)
+                        .orElse(this)
+                : this;
+    }
+
+    /** Whether dsim has chosen the end of the run, because short options add faults. */
+    public boolean isLengthened() {
+        return edits().stream().anyMatch(RunLength::isSetBy) && !RunLength.isSetByUser(edits());
+    }
+
+    public boolean addsFaults() {
+        return !RunLength.faults(edits()).isEmpty();
+    }
+
+    /** Compiles the scenario, and reports nothing. */
+    public ParseResult read() {
+        return reader.read(this);
+    }
+
+    /** Compiles the scenario, and reports its warnings. Throws a {@code UsageException} if it is invalid. */
+    public ParseResult valid() {
+        return reader.valid(this, /* isOfGrid= */ false);
+    }
+
+    /** The edited scenario, whose keys are not checked yet. Throws a {@code UsageException} if it is not readable YAML. */
+    public Tree.Mapping tree() {
+        Optional<Tree.Mapping> tree =
+                InputFile.parsed(name(), () -> ScenarioReader.merged(source.file(), source.files(), overrides));
+        if (tree.isEmpty()) {
+            reader.report(read());
+        }
+        return tree.orElseThrow();
+    }
+
+    /** The time at which the run is cut. A saved run keeps its cut, unless the user gives it another end. */
+    public Optional<Duration> end() {
+        return endText().map(ValueTypes.DURATION::parse);
+    }
+
+    private Optional<String> endText() {
+        return until.or(() ->
+                source.cut().filter(any -> !RunLength.isSetByUser(edits())).map(FaultPlan::text));
+    }
+
+    /** The compiled scenario, cut at the {@link #end}. */
+    public Scenario scenario(ParseResult reading) {
+        end().ifPresent(at -> reader.warnOfCut(this, reading.orThrow(), at));
+        return end().map(reading.orThrow()::until).orElseGet(reading::orThrow);
+    }
+
+    /** Tells the user of a search, which has no {@code --until}, that its runs are longer than the saved run. */
+    public void warnOfIgnoredEnd() {
+        endText()
+                .ifPresent(end -> reader.warn(
+                        "'" + name() + "' was cut at " + end + ", but this command runs its scenario to the end"));
+    }
+
+    /** The edits of a saved run, followed by the edits of this command. */
+    public ImmutableList<Edit> allEdits() {
+        return ImmutableList.copyOf(Iterables.concat(source.edits(), edits()));
+    }
+
+    /** The seed that overrides the file's seed: {@code --seed}, or {@code DSIM_SEED} unless an edit sets a seed. */
+    public Optional<String> seed() {
+        return overrides
+                .seed()
+                .or(() -> Optional.ofNullable(overrides.environment().get(Overrides.SEED_VARIABLE))
+                        .filter(any -> edits().stream().noneMatch(edit -> edit.isWithin("seed"))));
+    }
+
+    /** All values that override the scenario file, for the header of a report. */
+    public ImmutableList<Fact> facts() {
+        Map<String, Fact> byPath = new LinkedHashMap<>();
+        for (Edit edit : allEdits()) {
+            byPath.put(edit.path(), Facts.fact(edit.path(), edit.text().isEmpty() ? Changes.REMOVED : edit.text()));
+        }
+        String label = overrides.seed().isPresent() ? "seed" : "seed (" + Overrides.SEED_VARIABLE + ")";
+        seed().ifPresent(seed -> byPath.put("seed", new Fact("seed", label, seed)));
+        endText().ifPresent(end -> byPath.put("stop.at", Facts.fact("stop.at", end)));
+        return ImmutableList.copyOf(byPath.values());
+    }
+
+    /** The line "Changed" of reports and records. */
+    public Changes changes() {
+        return Changes.in(facts());
+    }
+
+    /** The options that repeat the user's edits. */
+    public ImmutableList<String> arguments() {
+        Stream<String> shortOptions = edits().stream()
+                .filter(edit -> edit.shortOption().isPresent())
+                .flatMap(edit -> edit.given().words().stream());
+        Stream<Edit> others =
+                edits().stream().filter(edit -> edit.shortOption().isEmpty() && edit.author() == Edit.Author.USER);
+        return Stream.concat(shortOptions, longForms(others)).collect(ImmutableList.toImmutableList());
+    }
+
+    /** Like {@link #arguments()}, for one run of many, which has further values of {@code --set}. */
+    public ImmutableList<String> argumentsBefore(List<String> further) {
+        // A further list of faults contains the added faults already, so short options would add them again.
+        boolean needsLongForms =
+                addsFaults() && further.stream().anyMatch(each -> Edit.set(each).isWithin("faults"));
+        return needsLongForms ? longForms(edits().stream()).collect(ImmutableList.toImmutableList()) : arguments();
+    }
+
+    static Stream<String> longForms(Stream<Edit> edits) {
+        return edits.flatMap(edit -> Stream.of(Edit.SET, edit.toString()));
+    }
+
+    /** The option that repeats the {@link #end}. */
+    public List<String> argumentsOfEnd() {
+        return endText().map(end -> List.of("--until", end)).orElse(List.of());
+    }
+
+    /** The command that repeats this run, without the name of the program. */
+    public ImmutableList<String> command(Consent consent, String... more) {
+        ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("run", name());
+        seed().ifPresent(seed -> words.add("--seed", seed));
+        return words.addAll(arguments())
+                .addAll(consent.arguments())
+                .addAll(argumentsOfEnd())
+                .add(more)
+                .build();
+    }
+}

@@ -1,0 +1,130 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.ShortFault;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.workspace.InputFile;
+import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.Diagnostic;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compiles the requests of one command, and tells the user about their errors and surprises. It gives each warning once. */
+public final class RequestReader {
+
+    private final Workspace workspace;
+    private final ScenarioReader compiler;
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean hasReported;
+
+    public RequestReader(Workspace workspace, ScenarioReader compiler) {
+        this.workspace = workspace;
+        this.compiler = compiler;
+    }
+
+    ParseResult read(Request request) {
+        RunSource source = request.source();
+        return InputFile.parsed(request.name(), () -> compiler.read(source.file(), source.files(), request.overrides()))
+                .withSetAside(source.setAside());
+    }
+
+    /** In a grid, an added fault need not suit every point, so it is not compared with the starts and the workload. */
+    ParseResult valid(Request request, boolean isOfGrid) {
+        ParseResult reading = read(request);
+        for (Diagnostic problem : reading.problems()) {
+            for (Edit edit : request.edits()) {
+                if (edit.hides(problem)) {
+                    throw new UsageException(edit.given() + ": " + problem.sentence());
+                }
+            }
+        }
+        try {
+            report(reading);
+        } catch (UsageException e) {
+            throw SettingGuess.withWholePaths(workspace, request).orElse(e);
+        }
+        checkFaults(request, reading.orThrow(), isOfGrid);
+        return reading;
+    }
+
+    /**
+     * Reports the errors of a scenario. Its warnings are reported only if it is the command's first scenario.
+     *
+     * @throws UsageException if there are errors
+     */
+    public Scenario report(ParseResult reading) {
+        workspace.report(reading.problems(), "problem");
+        workspace.report(hasReported ? List.of() : reading.warnings(), "warning");
+        hasReported = true;
+        Scenario scenario = reading.scenario().orElseThrow(() -> new UsageException(""));
+        workspace.inputs().run(scenario);
+        return scenario;
+    }
+
+    private void checkFaults(Request request, Scenario scenario, boolean isOfGrid) {
+        List<Edit> set = request.edits().stream()
+                .filter(edit -> edit.given().option().equals(Edit.SET))
+                .toList();
+        if (set.stream().anyMatch(edit -> edit.path().equals("faults"))) {
+            FaultPlan.replaced(
+                            request.unchanged().tree(),
+                            request.unchanged().with(set).tree())
+                    .ifPresent(this::warn);
+        }
+        if (!isOfGrid) {
+            request.edits()
+                    .forEach(edit -> edit.fault().ifPresent(fault -> {
+                        refuseCrashBeforeStart(edit.given(), fault, scenario);
+                        FaultPlan.afterLastRequest(scenario, fault).ifPresent(this::warn);
+                    }));
+        }
+        if (request.addsFaults()) {
+            int own = scenario.faults().entries().size()
+                    - RunLength.faults(request.edits()).size();
+            FaultPlan.redirected(scenario, own).ifPresent(this::warn);
+        }
+    }
+
+    /** A node that has not started cannot crash, so the refusal offers the first moment at which it can. */
+    private void refuseCrashBeforeStart(Edit.Given given, ShortFault fault, Scenario scenario) {
+        Optional<Duration> start = FaultPlan.startAfter(fault, scenario);
+        if (fault.option() == ShortOption.CRASH && start.isPresent()) {
+            String time = FaultPlan.text(start.get().plusNanos(1000));
+            ShortFault later = new ShortFault(fault.option(), fault.nodes(), time, fault.lasting());
+            throw new UsageException(
+                    given + ": a node can crash only after its start at " + FaultPlan.text(start.get())
+                            + ". To let it join late, use --set nodes."
+                            + fault.nodes().get(0) + ".start=TIME. To crash it as soon as it has started:",
+                    ImmutableList.of(ShortSettings.commandWith(workspace, given, List.of(later.text()))));
+        }
+    }
+
+    /** Warns if the time at which an option stops the run cuts off an added fault, or something that was postponed. */
+    public void warnOfCut(Request request, Scenario scenario, Duration end) {
+        RunLength.faults(request.edits()).stream()
+                .filter(fault -> FaultPlan.end(fault).compareTo(end) > 0)
+                .forEach(fault -> warn("the run ends at " + FaultPlan.text(end) + ", before "
+                        + (FaultPlan.begin(fault).compareTo(end) > 0 ? "" : "the end of ")
+                        + fault.option().flag() + " " + fault.text()));
+        FaultPlan.postponedBeyond(end, request.tree(), scenario).ifPresent(this::warn);
+    }
+
+    void warn(String warning) {
+        if (warnings.add(warning)) {
+            workspace.report(warning);
+        }
+    }
+
+    /** The warnings that are not about a place in the scenario. */
+    public ImmutableList<String> warnings() {
+        return ImmutableList.copyOf(warnings);
+    }
+}

@@ -1,0 +1,192 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.Consent;
+import dsim.scenarios.replay.SavedFile;
+import dsim.scenarios.workspace.InputFile;
+import dsim.scenarios.workspace.UsageException;
+import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.ResourceLoader;
+import dsim.scenarios.yaml.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds out what an argument names, and reads each source once. Methods that return a request refuse an argument that names no source. */
+public final class Resolver {
+
+    /** What an argument can name. */
+    public enum Kind {
+        SHIPPED,
+        FILE,
+        PIPE,
+        RECORD,
+        RECORDING,
+        JOURNAL,
+        DIRECTORY,
+        NOTHING;
+
+        public boolean isSavedRun() {
+            return this == RECORD || this == RECORDING;
+        }
+    }
+
+    /** The name of a scenario that is read from a pipe. */
+    private static final String STDIN = "stdin";
+
+    private final Workspace workspace;
+    private final Consent consent;
+    private final RequestReader reader;
+    private final Map<String, RunSource> sources = new HashMap<>();
+
+    public Resolver(Workspace workspace, Consent consent) {
+        this(workspace, consent, new ScenarioReader(workspace.algorithms()));
+    }
+
+    private Resolver(Workspace workspace, Consent consent, ScenarioReader compiler) {
+        this.workspace = workspace;
+        this.consent = consent;
+        this.reader = new RequestReader(workspace, compiler);
+    }
+
+    /** A resolver for a command that only reads scenarios, and starts no program. */
+    public static Resolver forReading(Workspace workspace) {
+        return new Resolver(workspace, Consent.NEEDLESS);
+    }
+
+    /** A resolver of scenarios to be run on real sockets. */
+    public static Resolver live(Workspace workspace, Consent consent) {
+        return new Resolver(workspace, consent, new ScenarioReader(workspace.algorithms()).live(ImmutableMap.of()));
+    }
+
+    /** What an argument names. A shipped scenario takes precedence over a file or a directory of the same name. */
+    public static Kind kindOf(Workspace workspace, String argument) {
+        return workspace.algorithms().scenarios().has(argument) ? Kind.SHIPPED : kindOnDisk(workspace, argument);
+    }
+
+    private static Kind kindOnDisk(Workspace workspace, String argument) {
+        Path place = workspace.directory().resolve(argument);
+        Path file = SavedFile.locate(workspace, Path.of(argument));
+        return switch (SavedFile.kindOf(file)) {
+            case RECORD -> Kind.RECORD;
+            case RECORDING -> Kind.RECORDING;
+            case JOURNAL -> Kind.JOURNAL;
+            case NONE -> {
+                if (Files.isDirectory(place)) {
+                    yield Files.isRegularFile(file) ? Kind.RECORD : Kind.DIRECTORY;
+                } else if (argument.equals("-") || Files.exists(place) && !Files.isRegularFile(place)) {
+                    yield Kind.PIPE;
+                }
+                yield Files.exists(place) ? Kind.FILE : Kind.NOTHING;
+            }
+        };
+    }
+
+    static boolean isYaml(String file) {
+        return file.matches(".*\\.ya?ml");
+    }
+
+    /** Whether a word is the name of a shipped scenario, or looks like the name of a scenario file. */
+    public static boolean looksLikeScenario(Workspace workspace, String word) {
+        return workspace.algorithms().scenarios().has(word) || isYaml(word);
+    }
+
+    /** Whether an argument means a file with data, in a command that takes either data or a run. */
+    public boolean isData(String argument) {
+        return switch (kindOnDisk(workspace, argument)) {
+            case FILE, PIPE -> !isYaml(argument);
+            case NOTHING -> !isYaml(argument) && argument.contains(".");
+            default -> false;
+        };
+    }
+
+    /** The unchanged request for a command that is mainly about scenarios. */
+    public Request scenario(String argument) {
+        return request(argument, kindOf(workspace, argument));
+    }
+
+    /** The unchanged request for a command that is mainly about saved runs. A saved run takes precedence over a shipped scenario. */
+    public Request run(String argument) {
+        return request(argument, kindOfRun(argument));
+    }
+
+    private Kind kindOfRun(String argument) {
+        Kind onDisk = kindOnDisk(workspace, argument);
+        return onDisk.isSavedRun() ? onDisk : kindOf(workspace, argument);
+    }
+
+    /** The run that a request means in such a command: an unchanged saved run is replayed, and anything else is simulated. */
+    public RepeatableRun prepare(Request request) {
+        if (request.source() instanceof SavedSource saved && !request.isChanged()) {
+            return saved;
+        }
+        Scenario scenario = request.scenario(request.valid());
+        if (scenario.hasPrograms() && !isYaml(request.name())) {
+            consent.require(request.name()); // the user may take it for a record
+        }
+        return () -> scenario;
+    }
+
+    /** The text of a shipped scenario, of a record's scenario, or of a recording's model, for a file in a directory. */
+    public String export(String argument, Path directory) throws IOException {
+        Kind kind = kindOfRun(argument);
+        if (kind != Kind.SHIPPED) {
+            ArgumentHints.refuseScenario(
+                    workspace, argument, workspace.directory().resolve(argument));
+        }
+        Request request = request(argument, kind == Kind.SHIPPED || kind == Kind.RECORDING ? kind : Kind.RECORD);
+        RunSource source = request.source();
+        if (source instanceof SavedSource saved) {
+            return saved.export(directory);
+        }
+        String text = TextFile.decodeLenient(source.files().read(source.file()));
+        if (text.lines().anyMatch(line -> line.startsWith("use:"))) { // the user does not have the included file
+            text = request.unchanged().valid().draft().orElseThrow().text();
+        }
+        return text.replaceFirst("(?m)^scenario:.*\\R", ""); // the new file gives the name
+    }
+
+    private Request request(String argument, Kind kind) {
+        return new Request(
+                reader,
+                sources.computeIfAbsent(argument, any -> open(argument, kind)),
+                Overrides.none().withEnvironment(workspace.environment()),
+                Optional.empty());
+    }
+
+    private RunSource open(String argument, Kind kind) {
+        Path place = workspace.directory().resolve(argument);
+        ResourceLoader folder = workspace.inputs().loader(workspace.directory());
+        return switch (kind) {
+            case SHIPPED ->
+                new RunSource.Shipped(
+                        argument, argument + ".yaml", workspace.algorithms().scenarios(), folder);
+            case FILE -> {
+                ArgumentHints.refuseOtherKinds(workspace, argument, place);
+                yield new RunSource.File(argument, folder);
+            }
+            case PIPE -> {
+                InputFile pipe =
+                        new InputFile(workspace, argument, ResourceLoader.MOST_BYTES >> 20, "expected a scenario");
+                yield new RunSource.Pipe(argument, STDIN, folderWith(workspace, STDIN, pipe.bytes()));
+            }
+            case RECORD -> new RecordSource(workspace, argument, consent);
+            case RECORDING -> new RecordingSource(workspace, argument, SavedFile.locate(workspace, Path.of(argument)));
+            case JOURNAL ->
+                throw new UsageException("'" + argument + "' cannot be used: a journal does not contain its scenario");
+            case DIRECTORY -> throw ArgumentHints.ofDirectory(workspace, argument, place);
+            case NOTHING -> throw new UsageException(ArgumentHints.missing(workspace, argument, place));
+        };
+    }
+
+    /** Loads the files of the working directory, and one further file. */
+    static ResourceLoader folderWith(Workspace workspace, String name, byte[] content) {
+        return ResourceLoader.folder(workspace.directory(), ImmutableMap.of(name, content), workspace.inputs()::read);
+    }
+}

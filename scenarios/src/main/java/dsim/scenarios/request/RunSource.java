@@ -1,0 +1,75 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.stored.Build;
+import dsim.scenarios.stored.FormerScenarios;
+import dsim.scenarios.yaml.ResourceLoader;
+import java.io.FileNotFoundException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Where the scenario of a request comes from. */
+public sealed interface RunSource permits RunSource.Shipped, RunSource.File, RunSource.Pipe, SavedSource {
+
+    /** The word by which the user has named this source. */
+    String argument();
+
+    /** The name under which {@link #files} has the scenario. */
+    String file();
+
+    /** Loads the scenario, and the files that the scenario names. */
+    ResourceLoader files();
+
+    /** The edits that the scenario already contains. */
+    default ImmutableList<Edit> edits() {
+        return ImmutableList.of();
+    }
+
+    /** The checks that these edits have removed. */
+    default SetAside setAside() {
+        return SetAside.NONE;
+    }
+
+    /** The time at which {@code --until} has cut a saved run. The scenario does not contain this cut. */
+    default Optional<Duration> cut() {
+        return Optional.empty();
+    }
+
+    /**
+     * A scenario that comes with an algorithm.
+     *
+     * @param own the user's files, which an edit can name
+     */
+    record Shipped(String argument, String file, ResourceLoader shipped, ResourceLoader own) implements RunSource {
+
+        @Override
+        public ResourceLoader files() {
+            return name -> {
+                try {
+                    return shipped.read(name);
+                } catch (FileNotFoundException e) {
+                    return own.read(name);
+                }
+            };
+        }
+
+        /** This scenario as the release of a build had it. */
+        public Shipped asOf(Build build) {
+            return new Shipped(argument, file, new FormerScenarios(build, shipped), own);
+        }
+    }
+
+    /** A scenario file of the user. */
+    record File(String argument, ResourceLoader files) implements RunSource {
+
+        @Override
+        public String file() {
+            return argument;
+        }
+    }
+
+    /** A scenario that has been read from standard input or another pipe. */
+    record Pipe(String argument, String file, ResourceLoader files) implements RunSource {}
+}

@@ -1,0 +1,46 @@
+package dsim.scenarios.request;
+
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.workspace.UsageException;
+import java.util.List;
+
+/**
+ * What a short option or the option of a parameter sets.
+ *
+ * @param paths a parameter has a path in each group; a sweep names it by the first path
+ * @param values only a sweep has several values
+ */
+public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableList<String> values) {
+
+    String path() {
+        return paths.get(0);
+    }
+
+    boolean isVaried() {
+        return values.size() > 1;
+    }
+
+    boolean isShort() {
+        return ShortOption.named(given.option()).isPresent();
+    }
+
+    List<Edit> edits(String value) {
+        return paths.stream()
+                .map(path -> new Edit(Edit.Author.USER, given, path + "=" + value))
+                .toList();
+    }
+
+    /** The edits that all runs of the command get. */
+    static List<Edit> fixed(List<Setting> settings) {
+        return settings.stream()
+                .filter(each -> !each.isVaried())
+                .flatMap(each -> each.edits(each.values.get(0)).stream())
+                .toList();
+    }
+
+    UsageException contradiction(Object other) {
+        return new UsageException(given + " contradicts " + other + ": both set " + path() + ", so leave one out");
+    }
+}
