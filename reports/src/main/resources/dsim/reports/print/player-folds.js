@@ -45,3 +45,11 @@ function findLesson(run, steps) {
   for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i) && !shown.has(i + 1)) shown.delete(i);
   return positions.filter(i => shown.has(i));
 }
+
+/** Whether a step shows why a node acts: it has a sketch, draws a path, is a stage, or concludes the stages before it. */
+function isExplained(run, steps, i) {
+  return Boolean(steps[i].sketch || pathDrawnBy(run, steps[i].number)) || leadsOn(steps, i) || i > 0 && leadsOn(steps, i - 1);
+}
+
+/** How long Play dwells on a step: a look at the picture, and the time to read the caption. */
+const readingMillis = step => 1000 + 30 * step.text.length;

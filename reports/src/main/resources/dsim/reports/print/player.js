@@ -30,6 +30,7 @@ function createPlayer(parent, colours, onTime) {
   let run, pace, colour, moment, stops, clicked, millis = 0, nanos = 0, selected = -1, isPlaying = false, frame, frameTime;
   let steps, current = -1; // the position of the step that is shown, or -1 between the steps
   let lesson; // the positions of the steps that are not folded
+  let explained, dwell = 0; // the positions of the steps on which Play dwells, and the milliseconds left for the present step
   new ResizeObserver(() => run && draw()).observe(canvas);
   addEventListener('resize', fitScreen);
   addEventListener('beforeprint', () => {
@@ -89,19 +90,33 @@ function createPlayer(parent, colours, onTime) {
     setText(subline, current >= 0 ? describePosition() : isRecent ? sentence.text : '');
   }
 
+  /** Lets some milliseconds of playing pass, but stops at the next explained step. */
+  function passTime(elapsed) {
+    const time = Math.min(pace.length, millis + elapsed), instant = Math.max(nanos, pace.nanosAt(time));
+    const next = explained.find(i => i > current && nanos <= steps[i].at && steps[i].at <= instant);
+    if (next === undefined) {
+      if (instant > nanos || time === pace.length) current = -1;
+      [millis, nanos] = [time, instant];
+    } else {
+      setInstant(steps[next].at);
+      [current, dwell] = [next, readingMillis(steps[next])];
+    }
+  }
+
   function advance(now) {
-    millis = Math.min(pace.length, millis + Math.min(100, now - (frameTime ?? now)) * controls.speed());
-    nanos = Math.max(nanos, pace.nanosAt(millis));
+    const elapsed = Math.min(100, now - (frameTime ?? now)) * controls.speed();
     frameTime = now;
-    isPlaying = millis < pace.length;
+    dwell = current < 0 ? 0 : dwell - elapsed;
+    if (dwell <= 0) passTime(elapsed);
+    isPlaying = dwell > 0 || millis < pace.length;
     draw();
     if (isPlaying) frame = requestAnimationFrame(advance);
   }
 
   function play() {
     if (isPlaying) return;
-    if (millis >= pace.length) millis = nanos = 0;
-    [isPlaying, frameTime, current] = [true, undefined, -1];
+    if (millis >= pace.length && !isUnfinished()) setInstant(0);
+    [isPlaying, frameTime, dwell] = [true, undefined, 0];
     frame = requestAnimationFrame(advance);
   }
 
@@ -204,6 +219,7 @@ function createPlayer(parent, colours, onTime) {
     run.scene.story = [run.scene.trail, run.scene.story].find(rows => rows.length) ?? run.scene.captions;
     steps = findSteps(run);
     lesson = findLesson(run, steps);
+    explained = lesson.filter(i => isExplained(run, steps, i));
     stops = findStops();
     root.hidden = false;
     controls.load(run, pace, lesson.length < steps.length);
@@ -238,7 +254,7 @@ function createPlayer(parent, colours, onTime) {
     /** Shows a run from an instant. Without one, it stands still where its command has asked for, or where it went wrong. */
     show(next, instant) {
       if (!next.scene.pace) return;
-      const isStepping = current >= 0;
+      const isStepping = current >= 0 && !isPlaying;
       load(next);
       if (instant === undefined) fitScreen(); // a changed run keeps its nodes under the pointer
       const failure = run.marks.find(mark => mark.isFailure);

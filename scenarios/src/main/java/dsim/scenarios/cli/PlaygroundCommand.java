@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class PlaygroundCommand implements Callable<Integer> {
 
-    private static final String FIRST = "ring-process-five-starts";
+    /** A visitor's first click crashes the leader, so the page opens with an election that recovers. */
+    private static final String FIRST = "gcd-birthday-election";
 
     private final Console console;
 

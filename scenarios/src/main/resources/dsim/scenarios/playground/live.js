@@ -115,6 +115,9 @@
   /** Runs a text. If it is valid, it becomes the next step. */
   const run = yaml => next(() => execute({name, base: yaml}));
 
+  /** The player's buttons keep this place on the screen, although a changed run has a report of another height. */
+  const bottomOfButtons = () => area.querySelector('.player .controls').getBoundingClientRect().bottom;
+
   /** Runs the text of a scenario with settings, which mean the same as --set. */
   async function execute({name: scenario, base, settings = {}}, step) {
     const isShipped = base === scenarios[scenario] && Object.keys(menu).length > 0;
@@ -133,13 +136,13 @@
     steps[at] = {name, base, settings, text: result.text, seed: result.seed, loss: result.loss, groups: result.groups};
     text.value = result.text;
     fillControls(steps[at]);
-    const {top} = area.getBoundingClientRect(), isChange = outcome !== '';
+    const bottom = bottomOfButtons(), isChange = outcome !== '';
     whatIf.hidden = !result.comparison;
     fillTables(comparison, result.comparison && [result.comparison]);
     changedCommand.textContent = result.command + (isShipped ? '' : '  # after Save scenario');
     listFaults(result);
     show(result, isOther);
-    if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, area.getBoundingClientRect().top - top); // the report above the diagram has another height
+    if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, bottomOfButtons() - bottom);
     await remember();
     return true;
   }
