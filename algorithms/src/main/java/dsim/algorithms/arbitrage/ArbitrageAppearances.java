@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.arbitrage.ArbitrageObservation.BestTriangle;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleRepriced;
@@ -12,6 +14,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
 import dsim.algorithms.pricefeed.Currency;
 import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
 import dsim.algorithms.pricefeed.FeedMessage;
@@ -29,25 +32,72 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Shows the quoted currencies on a ring with the latest profitable cycle, and how often each detector has found a cycle. */
+/**
+ * Shows the quoted currencies on a ring with the latest cycle, and how often each detector has found a cycle. Until a cycle pays, the ring
+ * shows the nearest miss.
+ */
 final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     /** Further currencies are shown only if a cycle has them. */
     private static final int QUOTED_MAX = 16;
 
     private static final Address CYCLE = Address.of("(cycle)", 0);
-    private static final String PROFITABLE = "in the latest cycle, while it is profitable";
+
+    /** What the cycle in the ring is. Without a legend, it is drawn grey. */
+    private enum Status {
+        NEAREST_MISS(" after fees", "in the nearest miss so far"),
+        PROFITABLE("", "in the latest cycle, while it is profitable"),
+        OVER(", over", ""),
+        TOO_LATE(", too late", ""),
+        MISSED(", missed", "");
+
+        final String afterGain;
+        final String legend;
+
+        Status(String afterGain, String legend) {
+            this.afterGain = afterGain;
+            this.legend = legend;
+        }
+    }
 
     private final SortedSet<Currency> currencies = new TreeSet<>();
     private final Map<Address, Integer> found = new HashMap<>();
+    private final Map<Address, Chances> chances = new LinkedHashMap<>();
 
     private Optional<Cycle> latest = Optional.empty();
+    private Status status = Status.NEAREST_MISS;
 
-    /** The detector that has found the latest cycle, as long as that is profitable. */
-    private Optional<Address> finder = Optional.empty();
+    /** The detector that has found the latest cycle. As in the answer, the nearest miss belongs to the first detector. */
+    private Address finder;
+
+    private long foundNanos;
+
+    ArbitrageAppearances(Deployment<ArbitrageConfig> run) {
+        finder = run.nodes().stream().findFirst().orElse(TraceEvent.noNode());
+        for (Deployment.NodeGroup<ArbitrageConfig> group : run.groups()) {
+            if (group.config().isOnExchange()) {
+                group.nodes().forEach(node -> chances.put(node, new Chances(node, group.config())));
+            }
+        }
+    }
 
     @Override
-    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+    public Map<Address, Appearance> apply(TraceEvent event) {
+        List<Appearance> misses = new ArrayList<>();
+        chances.forEach((node, own) -> own.missedAfter(event).forEach(missed -> misses.add(onMissed(node, missed))));
+        Map<Address, Appearance> changed = new LinkedHashMap<>(changesOf(event));
+        if (!misses.isEmpty()) {
+            changed.putAll(ring());
+            changed.put(
+                    CYCLE,
+                    arrows(latest.orElseThrow(), status)
+                            .stages(misses)
+                            .news(misses.get(0).news()));
+        }
+        return changed;
+    }
+
+    private Map<Address, Appearance> changesOf(TraceEvent event) {
         Address node = event.node();
         Object subject = event.subject();
         if (event.kind() == TraceEvent.Kind.DELIVER && subject instanceof FeedMessage.Quotes message) {
@@ -55,25 +105,19 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         } else if (event.kind() == TraceEvent.Kind.DELIVER && subject instanceof Prices prices) {
             return learn(Lists.transform(prices.tickers(), Ticker::pair));
         } else if (subject instanceof BellmanFordWork work) {
-            return ImmutableMap.copyOf(rounds(work));
+            return rounds(work);
         } else if (subject instanceof CycleFound cycle) {
-            boolean isNew = finder.isEmpty() || !isLatest(cycle.cycle());
-            found.merge(node, 1, Integer::sum);
-            currencies.addAll(cycle.cycle().currencies());
-            latest = Optional.of(cycle.cycle());
-            finder = Optional.of(node);
-            Map<Address, Appearance> changed = ring();
-            String find = node.host() + " finds " + cycle.cycle().route() + ", " + profit(cycle.cycle());
-            changed.put(node, detector(node, "").caption(find).news(isNew ? find : ""));
-            return ImmutableMap.copyOf(changed);
-        } else if (subject instanceof CycleRepriced cycle && isFinder(node) && isLatest(cycle.cycle())) {
-            latest = Optional.of(cycle.cycle());
-            return ImmutableMap.copyOf(ring());
-        } else if (isFinder(node)
-                && (event.kind() == TraceEvent.Kind.CRASH
-                        || subject instanceof CycleEnded ended && isLatest(ended.cycle()))) {
-            finder = Optional.empty();
-            return ImmutableMap.copyOf(ring());
+            return onFound(node, cycle.cycle(), event.timeNanos());
+        } else if (subject instanceof BestTriangle triangle && node.equals(finder) && isNearerMiss(triangle.cycle())) {
+            Cycle cycle = triangle.cycle();
+            Map<Address, Appearance> ring = show(cycle, Status.NEAREST_MISS);
+            String news = "the nearest miss so far is " + describe(cycle) + " after fees";
+            ring.put(CYCLE, arrows(cycle, status).step(news).news(news));
+            return ring;
+        } else if (subject instanceof CycleRepriced cycle && node.equals(finder) && isProfitable(cycle.cycle())) {
+            return show(cycle.cycle(), Status.PROFITABLE);
+        } else if (status == Status.PROFITABLE && endsLatest(event)) {
+            return onEnded(latest.orElseThrow(), event);
         } else if (subject instanceof QuotesReceived quotes && quotes.inForce() + quotes.stale() > 0) {
             return ImmutableMap.of(
                     node,
@@ -88,6 +132,42 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
             return ImmutableMap.of(node, detector(node, "").news(node.host() + " receives quotes again"));
         }
         return ImmutableMap.of();
+    }
+
+    private Map<Address, Appearance> onFound(Address node, Cycle cycle, long nanos) {
+        Optional<MarketHistory.Window> window = chancesOf(node).flatMap(own -> own.windowOf(cycle));
+        Optional<Long> end = window.flatMap(MarketHistory.Window::toNanos);
+        String outcome = end.map(at -> ", too late: it ended " + Numbers.seconds((nanos - at) / 1e9) + " ago")
+                .orElse(window.isPresent() ? ", in time" : "");
+        String find = node.host() + " finds " + describe(cycle) + outcome;
+        String news = isProfitable(cycle) ? "" : find;
+        found.merge(node, 1, Integer::sum);
+        finder = node;
+        foundNanos = nanos;
+        Map<Address, Appearance> changed = show(cycle, end.isPresent() ? Status.TOO_LATE : Status.PROFITABLE);
+        changed.put(node, detector(node, "").caption(find).news(news));
+        return changed;
+    }
+
+    private Map<Address, Appearance> onEnded(Cycle cycle, TraceEvent event) {
+        if (event.timeNanos() > foundNanos || event.node().equals(finder)) {
+            return show(cycle, Status.OVER);
+        }
+        Map<Address, Appearance> ring = show(cycle, Status.TOO_LATE);
+        ring.put(CYCLE, arrows(cycle, status).step("but the cycle ends at this very instant, so the find is too late"));
+        return ring;
+    }
+
+    /** Returns the step of a missed cycle. The cycle stays in the ring afterwards, unless a profitable cycle is there. */
+    private Appearance onMissed(Address node, Chances.Ended missed) {
+        currencies.addAll(missed.cycle().currencies());
+        if (status != Status.PROFITABLE) {
+            show(missed.cycle(), Status.MISSED);
+        }
+        return arrows(missed.cycle(), Status.MISSED)
+                .news(node.host() + " has missed " + missed.cycle().route() + ", which paid from "
+                        + Numbers.grouped(missed.fromNanos() / 1e9, 3) + " to "
+                        + Numbers.grouped(missed.toNanos() / 1e9, 3) + "\u00a0s");
     }
 
     /** Shows the distances at the currencies round by round, and then the edge that can still be relaxed. */
@@ -147,33 +227,64 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         return currencies.size() > known ? ImmutableMap.copyOf(ring()) : ImmutableMap.of();
     }
 
-    private boolean isFinder(Address node) {
-        return finder.equals(Optional.of(node));
+    private Optional<Chances> chancesOf(Address node) {
+        return Optional.ofNullable(chances.get(node));
     }
 
-    private boolean isLatest(Cycle cycle) {
-        return latest.map(Cycle::currencies).equals(Optional.of(cycle.currencies()));
+    /** On a simulated exchange, a cycle ends before its finder learns of that. */
+    private boolean endsLatest(TraceEvent event) {
+        if (event.subject() instanceof MarketMoved) {
+            return chancesOf(finder)
+                    .filter(own -> own.hasEnded(latest.orElseThrow()))
+                    .isPresent();
+        }
+        return event.node().equals(finder)
+                && (event.kind() == TraceEvent.Kind.CRASH
+                        || event.subject() instanceof CycleEnded ended && isProfitable(ended.cycle()));
+    }
+
+    /** Whether the ring shows this cycle as profitable. */
+    private boolean isProfitable(Cycle cycle) {
+        return status == Status.PROFITABLE && latest.orElseThrow().currencies().equals(cycle.currencies());
+    }
+
+    private boolean isNearerMiss(Cycle cycle) {
+        return status == Status.NEAREST_MISS
+                && (latest.isEmpty() || cycle.profit() > latest.get().profit());
     }
 
     private Appearance detector(Address node, String problem) {
         return Appearance.of(Numbers.counted(found.getOrDefault(node, 0), "find") + problem);
     }
 
+    /** Puts a cycle into the ring, and returns the ring. */
+    private Map<Address, Appearance> show(Cycle cycle, Status newStatus) {
+        currencies.addAll(cycle.currencies());
+        latest = Optional.of(cycle);
+        status = newStatus;
+        return ring();
+    }
+
     private Map<Address, Appearance> ring() {
         Map<Address, Appearance> ring = new LinkedHashMap<>();
-        List<Currency> route = new ArrayList<>(latest.map(Cycle::currencies).orElse(ImmutableList.of()));
+        List<Currency> route = latest.map(Cycle::currencies).orElse(ImmutableList.of());
         for (Currency currency : currencies) {
             Appearance mark = Appearance.of(currency.toString()).turn((double) ring.size() / currencies.size());
-            ring.put(mark(currency), finder.isPresent() && route.contains(currency) ? mark.group(PROFITABLE) : mark);
+            ring.put(mark(currency), route.contains(currency) ? mark.group(status.legend) : mark);
         }
-        latest.ifPresent(cycle -> {
-            route.add(route.get(0));
-            Appearance path = Appearance.of(profit(cycle) + (finder.isPresent() ? "" : ", over"))
-                    .path(Lists.transform(route, ArbitrageAppearances::mark))
-                    .pathLabels(Lists.transform(cycle.steps(), step -> "× " + ArbitrageNarration.digits(step.rate())));
-            ring.put(CYCLE, finder.isPresent() ? path.group(PROFITABLE) : path);
-        });
+        latest.ifPresent(cycle -> ring.put(CYCLE, arrows(cycle, status)));
         return ring;
+    }
+
+    private static Appearance arrows(Cycle cycle, Status status) {
+        return Appearance.of(profit(cycle) + status.afterGain)
+                .path(edges(cycle.steps()).path())
+                .pathLabels(Lists.transform(cycle.steps(), step -> "× " + ArbitrageNarration.digits(step.rate())))
+                .group(status.legend);
+    }
+
+    private static String describe(Cycle cycle) {
+        return cycle.route() + ", " + profit(cycle);
     }
 
     private static Address mark(Currency currency) {
@@ -181,6 +292,6 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
     }
 
     private static String profit(Cycle cycle) {
-        return "+" + Numbers.significant(100 * cycle.profit(), 3) + " %";
+        return (cycle.profit() > 0 ? "+" : "") + Numbers.significant(100 * cycle.profit(), 3) + " %";
     }
 }

@@ -93,7 +93,7 @@ final class MarketHistory {
         return tickers.computeIfAbsent(pair, any -> new TreeMap<>());
     }
 
-    private boolean pays(Cycle cycle, int row) {
+    boolean pays(Cycle cycle, int row) {
         List<Step> steps = new ArrayList<>();
         for (Step step : cycle.steps()) {
             Pair pair = new Pair(step.from(), step.to());

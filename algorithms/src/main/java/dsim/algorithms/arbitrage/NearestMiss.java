@@ -78,7 +78,7 @@ final class NearestMiss implements TraceSink {
                                                         + "."
                                                 : "It would not pay even without a fee.")
                                         + Trades.onOffer(cycle))
-                        .showing(trades),
+                        .showing(trades, chart().orElseThrow()),
                 Facts.of(
                         "nearestMiss",
                         "The nearest miss",
@@ -99,7 +99,7 @@ final class NearestMiss implements TraceSink {
                         "bestTriangle",
                         "The best triangle over time",
                         Axis.linear("time [s]"),
-                        Axis.linear("result before fees [%]").holding(0, needed))
+                        Axis.linear("result before fees [%]"))
                 .with(Series.points(
                         "best triangle within " + intervalSeconds + " s",
                         results.keySet().stream()
@@ -109,7 +109,8 @@ final class NearestMiss implements TraceSink {
                                 .mapToDouble(Double::doubleValue)
                                 .toArray()))
                 .level(needed, "three fees of " + fee)
-                .caption("A triangle pays only above the line.")
+                .caption("A triangle pays only above " + Numbers.significant(needed, 3)
+                        + "\u00a0%, which covers three fees of " + fee + ".")
                 .build());
     }
 }

@@ -29,6 +29,9 @@ final class ChartPainter {
     private static final double BAR_OPACITY = 0.45;
     private static final double BAND_OPACITY = 0.2;
 
+    /** A level this many times as large as all data would flatten the data, so only the legend names it. */
+    private static final double DISTANT = 5;
+
     private final Chart chart;
     private final ImmutableList<Rule> standing;
     private final ImmutableList<Rule> lying;
@@ -57,9 +60,13 @@ final class ChartPainter {
                 ys.add(0);
             }
         }
-        chart.rules().forEach(rule -> (rule.isVertical() ? xs : ys).add(rule.at()));
+        double[] data = ys.build().toArray();
+        chart.rules().stream().filter(Rule::isVertical).mapToDouble(Rule::at).forEach(xs);
         xTicks = Ticks.of(chart.x(), xs.build().toArray());
-        yTicks = Ticks.of(chart.y(), ys.build().toArray());
+        yTicks = Ticks.of(
+                chart.y(),
+                DoubleStream.concat(DoubleStream.of(data), levelsNear(chart, data))
+                        .toArray());
         standing = chart.rules().stream()
                 .filter(rule -> rule.isVertical() && xTicks.shows(rule.at()))
                 .collect(toImmutableList());
@@ -71,6 +78,23 @@ final class ChartPainter {
             widest = StrictMath.max(widest, TextWidth.of(tick.label(), FONT));
         }
         left = widest + 20;
+    }
+
+    private static DoubleStream levelsNear(Chart chart, double[] data) {
+        double largest = DoubleStream.of(data)
+                .filter(Double::isFinite)
+                .map(Math::abs)
+                .max()
+                .orElse(0);
+        return chart.rules().stream()
+                .filter(rule -> !rule.isVertical())
+                .mapToDouble(Rule::at)
+                .filter(level -> chart.y().isLog() || largest == 0 || Math.abs(level) < DISTANT * largest);
+    }
+
+    private String legendOf(Rule level) {
+        double share = yTicks.share(level.at());
+        return level.label() + (share > 1.01 ? " (above the chart)" : share < -0.01 ? " (below the chart)" : "");
     }
 
     private double toX(double value) {
@@ -89,7 +113,7 @@ final class ChartPainter {
         ImmutableList<Series> series = chart.series();
         List<String> titleLines = TextWidth.wrap(chart.title(), TITLE_FONT, width / BOLD);
         Legend legend = new Legend(
-                Stream.concat(series.stream().map(Series::name), lying.stream().map(Rule::label))
+                Stream.concat(series.stream().map(Series::name), lying.stream().map(this::legendOf))
                         .collect(toImmutableList()),
                 width);
         RuleLabels labels = new RuleLabels();

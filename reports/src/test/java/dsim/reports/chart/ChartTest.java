@@ -59,6 +59,22 @@ class ChartTest {
     }
 
     @Test
+    void onlyANearLevelWidensTheAxis() throws Exception {
+        Chart chart = Chart.titled("", "t", Axis.linear("x"), Axis.linear("y"))
+                .with(Series.points("measured", X, Y))
+                .level(100, "near")
+                .level(900, "high")
+                .level(-900, "low")
+                .build();
+
+        List<String> words = words(parsed(Drawing.svg(chart, "c")));
+
+        assertTrue(
+                words.containsAll(List.of("40", "100", "near", "high (above the chart)", "low (below the chart)")),
+                words::toString);
+    }
+
+    @Test
     void drawsAFormulaAndItsMeasurementsInOneColour() {
         Chart chart = Chart.titled("", "t", Axis.linear("x"), Axis.linear("y"))
                 .with(Series.line("formula", X, Y).withColour(2))

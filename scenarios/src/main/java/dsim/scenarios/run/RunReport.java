@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -178,8 +179,12 @@ public final class RunReport {
         List<Section> roles = charts.stream().filter(Timeline.class::isInstance).toList();
         List<Section> story = FailureStory.in(result);
         List<Section> results = diagram.isPresent() && story.isEmpty() ? mainResults() : List.of();
+        List<Section> evidence =
+                Answer.in(Iterables.concat(result.sections(), sections)).evidence();
+        Predicate<Section> precedesPlayer = each -> each instanceof Chart && evidence.contains(each);
+        results.stream().filter(precedesPlayer).forEach(all::add);
         diagram.ifPresent(all::add);
-        all.addAll(results);
+        results.stream().filter(precedesPlayer.negate()).forEach(all::add);
         all.add(header(), new Facts("overrides", "Overrides", overrides), checks());
         story.stream().filter(each -> !(each instanceof Answer)).forEach(all::add);
         result.sections().stream().filter(RunReport::isTopology).forEach(all::add);

@@ -143,7 +143,7 @@ class ReasonsIT extends WithVisitor {
             bitcoin-lab            | BlockMessage …df0aad, 1 transaction, 169 bytes;
             arbitrage-bellman-ford | EUR/GBP 0.9 at 0.006 s);
             arbitrage-slow-line    | trading: (BTC/USD, ETH/USD, ETH/BTC);
-            arbitrage-slow-line    | finds USD → ETH → BTC → USD, +0.657 %;
+            arbitrage-slow-line    | finds USD → ETH → BTC → USD, +0.657 %, in time;
             """)
     void aStepShowsRoundNumbersAndNoRawFields(String lab, String words) throws IOException, InterruptedException {
         String texts = "[drawn().caption, ...drawn().messages.map(each => each.content?.join(' ')), ''].join(';')";

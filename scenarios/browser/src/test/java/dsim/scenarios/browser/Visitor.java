@@ -19,6 +19,7 @@ import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -186,7 +187,7 @@ final class Visitor implements AutoCloseable {
 
     /** Begins a gesture at a place in an element, in pixels from its top left corner. */
     Actions pointAt(String selector, double x, double y) {
-        read("$('" + selector + "').scrollIntoView({block: 'center'})");
+        read("$('" + selector + "').scrollIntoView({block: 'nearest'})");
         String box = "$('" + selector + "').getBoundingClientRect()";
         return new Actions(browser, Duration.ZERO).moveToLocation((int) Math.round(number(box + ".left") + x), (int)
                 Math.round(number(box + ".top") + y));
@@ -222,6 +223,12 @@ final class Visitor implements AutoCloseable {
                 .filter(file -> file.getName().endsWith("." + extension) && file.length() > 0)
                 .map(File::toPath)
                 .findFirst();
+    }
+
+    /** Saves the screen in {@code target/screenshots}, for a person to look at. */
+    void photograph(String name) throws IOException {
+        Path folder = Files.createDirectories(Path.of("target/screenshots"));
+        Files.write(folder.resolve(name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
     }
 
     /** The exceptions and the violations of the security policy since the last call. */

@@ -1,0 +1,104 @@
+package dsim.algorithms.arbitrage;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.arbitrage.MarketHistory.Find;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
+import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
+import dsim.trace.TraceEvent;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+
+/**
+ * One detector's chances to profit on a simulated exchange, as far as they are known during the run. The picture needs each outcome when
+ * it happens, whereas {@link Delays} looks back at the end.
+ */
+final class Chances {
+
+    /** A cycle that paid for a while, and has ended. */
+    record Ended(Cycle cycle, long fromNanos, long toNanos) {}
+
+    private record Beginning(String route, long nanos) {}
+
+    private final Address detector;
+    private final Optional<Address> exchange;
+    private final MarketHistory market;
+    private final Map<String, Find> payingByRoute = new LinkedHashMap<>();
+    private final Queue<Ended> ended = new ArrayDeque<>();
+    private final Set<Beginning> seen = new HashSet<>();
+    private int publishedRow;
+    private int receivedRow;
+    private boolean isDown = true;
+
+    Chances(Address detector, ArbitrageConfig config) {
+        this.detector = detector;
+        this.exchange = config.feed();
+        this.market = new MarketHistory(config);
+    }
+
+    /** Follows an event, and returns the unseen cycles whose prices can now no longer reach the detector. */
+    ImmutableList<Ended> missedAfter(TraceEvent event) {
+        if (event.subject() instanceof MarketMoved moved && exchange.equals(Optional.of(event.node()))) {
+            onMove(moved.prices(), event.timeNanos());
+        } else if (event.node().equals(detector)) {
+            if (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.START) {
+                isDown = event.kind() == TraceEvent.Kind.CRASH;
+            } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Prices prices) {
+                receivedRow = prices.row();
+            } else if (event.subject() instanceof CycleFound found) {
+                windowOf(found.cycle())
+                        .ifPresent(window -> seen.add(new Beginning(window.route(), window.fromNanos())));
+            } else if (event.subject() instanceof QuotesReceived) {
+                return missedUpTo(market.nanosOf(receivedRow));
+            } else if (event.subject() instanceof Interrupted) {
+                return missedUpTo(event.timeNanos());
+            }
+        }
+        return isDown ? missedUpTo(event.timeNanos()) : ImmutableList.of();
+    }
+
+    private void onMove(Prices prices, long nanos) {
+        int known = market.finds().size();
+        market.add(prices, nanos);
+        publishedRow = prices.row();
+        for (Find find : List.copyOf(payingByRoute.values())) {
+            if (hasEnded(find.cycle())) {
+                payingByRoute.remove(find.cycle().route());
+                ended.add(new Ended(find.cycle(), market.windowOf(find).fromNanos(), nanos));
+            }
+        }
+        for (Find find : market.finds().subList(known, market.finds().size())) {
+            payingByRoute.putIfAbsent(find.cycle().route(), find);
+        }
+    }
+
+    private ImmutableList<Ended> missedUpTo(long nanos) {
+        ImmutableList.Builder<Ended> missed = ImmutableList.builder();
+        while (!ended.isEmpty() && ended.element().toNanos() <= nanos) {
+            Ended next = ended.remove();
+            if (!seen.remove(new Beginning(next.cycle().route(), next.fromNanos()))) {
+                missed.add(next);
+            }
+        }
+        return missed.build();
+    }
+
+    /** When a cycle that the detector has just found paid on the exchange. Empty if the exchange is not part of the run. */
+    Optional<MarketHistory.Window> windowOf(Cycle cycle) {
+        return publishedRow == 0 ? Optional.empty() : Optional.of(market.windowOf(new Find(cycle, receivedRow)));
+    }
+
+    /** Whether the exchange's latest prices are known to make a cycle unprofitable. */
+    boolean hasEnded(Cycle cycle) {
+        return publishedRow > 0 && !market.pays(cycle, publishedRow);
+    }
+}

@@ -1,0 +1,32 @@
+package dsim.scenarios.diagram;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.scenarios.model.Scenario;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MarketStepsTest {
+
+    /** The cycles begin at 2 s, 4 s, 6.5 s and 10 s, and last 1 s, 80 ms, 500 ms and 400 ms. Connecting takes three round trips. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            50ms  | []                                        | in time, in time, in time, in time
+            80ms  | []                                        | in time, in time, too late, in time, in time
+            450ms | []                                        | in time, too late, in time, too late
+            700ms | []                                        | missed, too late, too late, too late
+            50ms  | [{at: 5s, crash: detector}]               | in time, in time, missed, missed
+            50ms  | [{at: 1s, for: 4s, pause: detector}]      | too late, too late, in time, in time
+            50ms  | [{at: 2500ms, for: 3s, crash: detector}]  | in time, missed, in time, in time
+            """)
+    void nameTheOutcomeOfEachCycle(String latency, String faults, String outcomes) {
+        Scenario scenario = Scenario.parse("{use: arbitrage-slow-line, network: {latency: %s}, faults: %s}".formatted(latency, faults));
+
+        String steps = String.valueOf(DrawnRun.of(scenario).diagram().scene().get("steps"));
+
+        assertEquals(outcomes, Pattern.compile("in time|too late|missed").matcher(steps).results().map(MatchResult::group).collect(Collectors.joining(", ")));
+    }
+}
