@@ -1,4 +1,6 @@
 # For release 1.1.4 of jgroups-raft: mvn -q compile -Draft.version=1.1.4.Final
+# Then: dsim hunt isolate.yaml --no-shrink --no-variations
+# The leader answers a read with a value that it could not replicate. The library's maintainers have not confirmed this failure.
 question: Is the map linearizable if its leader is cut off while a write is on its way?
 stop: {at: 20s}
 nodes:

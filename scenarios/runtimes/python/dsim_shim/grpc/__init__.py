@@ -7,6 +7,13 @@ It has three layers:
 - `_connection` and `_frames` carry the messages, and `_reactor` runs whatever happens in the background.
 
 There are no locks, because the simulator switches threads only where they wait, start a thread or run the program.
+
+Fine differences from grpcio:
+
+* dsim allows any number of keep-alive pings. By default, a real server closes an idle connection that is pinged often.
+  If a real client sends no data, it delays its third ping by a minute.
+* grpcio 1.71 applies grpc.keepalive_timeout_ms to a paused server only if grpc.http2.ping_timeout_ms is equal.
+* Discarding the result of future() cancels the call, as in grpcio. But in dsim, the server usually still handles it.
 """
 
 from __future__ import annotations

@@ -23,10 +23,17 @@ class MarketStepsTest {
             50ms  | [{at: 2500ms, for: 3s, crash: detector}]  | in time, missed, in time, in time
             """)
     void nameTheOutcomeOfEachCycle(String latency, String faults, String outcomes) {
-        Scenario scenario = Scenario.parse("{use: arbitrage-slow-line, network: {latency: %s}, faults: %s}".formatted(latency, faults));
+        Scenario scenario = Scenario.parse(
+                "{use: arbitrage-slow-line, network: {latency: %s}, faults: %s}".formatted(latency, faults));
 
         String steps = String.valueOf(DrawnRun.of(scenario).diagram().scene().get("steps"));
 
-        assertEquals(outcomes, Pattern.compile("in time|too late|missed").matcher(steps).results().map(MatchResult::group).collect(Collectors.joining(", ")));
+        assertEquals(
+                outcomes,
+                Pattern.compile("in time|too late|missed")
+                        .matcher(steps)
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining(", ")));
     }
 }

@@ -20,7 +20,13 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Gives the messages of one process their types, as the keys of its group say. */
+/**
+ * Gives the messages of one process their types, as the keys of its group say.
+ *
+ * <p>Without such keys, the type is guessed. A pickled object is named by a field such as {@code type}, an enum member, a constant, or its
+ * class. An HTTP POST is named by the last word of its path, and other requests by the method and that word or a file's name, as in
+ * {@code GET_value}. Prose and binary data have the type {@code Data}.
+ */
 final class MessageNaming {
 
     /** Messages that begin with data, such as a user's name, would have a type each. */

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
 /**
  * The pickles in a message of a program. They give the message its type, and its text for reports, rules and checkers.
  *
+ * <p>A pickle becomes the text that Python would print for its value. Sets are sorted, and a program's own objects have the form
+ * {@code Vote(term=2)}. A member of an enum is written as the enum's class with the member's value, as in {@code Kind(1)}.
+ *
  * @param values at least one value
  * @param rest the bytes after the last pickle that could be read
  */

@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 /**
  * Finds the operation to which each {@code end} and {@code fail} of one process belongs. That is the latest operation with the same
  * {@code op}. A failure is not final, because a client that hears "not the leader" usually asks another server.
+ *
+ * <p>A rule with both {@code begin: put} and {@code end: none} treats a line as a whole write, for example of a store's initial value.
  */
 final class Operations {
 

@@ -28,7 +28,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Applies the rules of {@code watch:} to the lines and messages of one process. */
+/**
+ * Applies the rules of {@code watch:} to the lines and messages of one process.
+ *
+ * <p>Of several matching rules of one kind, only the first rule counts. But if several {@code decide} or {@code state} rules match one
+ * line, and each rule has its own {@code key}, dsim applies them all.
+ */
 public final class Watch {
 
     private static final int QUOTED = 120;
