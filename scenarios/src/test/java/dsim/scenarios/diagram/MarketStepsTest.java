@@ -2,7 +2,10 @@ package dsim.scenarios.diagram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,8 +26,13 @@ class MarketStepsTest {
             50ms  | [{at: 2500ms, for: 3s, crash: detector}]  | in time, missed, in time, in time
             """)
     void nameTheOutcomeOfEachCycle(String latency, String faults, String outcomes) {
-        Scenario scenario = Scenario.parse(
-                "{use: arbitrage-slow-line, network: {latency: %s}, faults: %s}".formatted(latency, faults));
+        AlgorithmRegistry algorithms = AlgorithmRegistry.ofClassPath();
+        Scenario scenario = new ScenarioReader(algorithms)
+                .read(
+                        "arbitrage-slow-line.yaml",
+                        algorithms.scenarios(),
+                        Overrides.none().withSet("network.latency=" + latency).withSet("faults=" + faults))
+                .orThrow();
 
         String steps = String.valueOf(DrawnRun.of(scenario).diagram().scene().get("steps"));
 
