@@ -205,8 +205,8 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
 
     Document document() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this)).add(Fold.MARK);
-        sections.addAll(AlphaCharts.againstSize(this)).add(AlphaTable.of(this, ""), verdicts(), quality());
+        sections.add(AlphaAnswer.of(this)).addAll(AlphaCharts.leading(this)).add(AlphaTable.of(this, ""), Fold.MARK);
+        sections.addAll(AlphaCharts.againstSize(this)).add(verdicts(), quality());
 
         sections.add(usualExponents(), AlphaAnswer.remarks(this));
         AlphaAnswer.originOfTheClaim(fits)

@@ -29,9 +29,18 @@ record FitColumns<R>(Function<R, QuotedAlpha> quoted) {
                 .numbers("", "LR ln", number(study -> study.tail().logNormal().z(), 1));
     }
 
-    /** Adds the fields of JSON and CSV. */
+    /** Adds the fields of JSON and CSV. The α of the short answer comes first, because readers plot the first α that they find. */
     Table.Columns<R> data(Table.Columns<R> table) {
-        return table.numbers("alpha", "alpha", number(study -> study.fit().alpha(), 4))
+        return table.numbers(
+                        "alphaQuoted",
+                        "quoted alpha",
+                        row -> quoted.apply(row).number().map(alpha -> Value.of(alpha, 4)))
+                .numbers("alphaQuotedSpread", "quoted alpha spread", this::spread)
+                .words(
+                        "alphaQuotedFit",
+                        "quoted alpha fit",
+                        row -> quoted.apply(row).fitName())
+                .numbers("alpha", "alpha", number(study -> study.fit().alpha(), 4))
                 .numbers("alphaLow", "alpha low", number(FitColumns::low, 4))
                 .numbers("alphaHigh", "alpha high", number(FitColumns::high, 4))
                 .numbers("xmin", "xmin", number(study -> study.fit().xMin(), 0))
@@ -61,10 +70,7 @@ record FitColumns<R>(Function<R, QuotedAlpha> quoted) {
                         "alphaMedian",
                         "median alpha",
                         row -> fits(row).alpha().map(alpha -> Value.of(alpha.median(), 4)))
-                .numbers(
-                        "alphaSpread",
-                        "alpha spread",
-                        row -> fits(row).alpha().flatMap(MedianAlpha::spread).map(half -> Value.of(half, 4)))
+                .numbers("alphaSpread", "alpha spread", this::spread)
                 .numbers(
                         "pMedian",
                         "p of the median overlay",
@@ -73,6 +79,10 @@ record FitColumns<R>(Function<R, QuotedAlpha> quoted) {
                         "alphaTheory",
                         "alpha of theory",
                         row -> Value.of(quoted.apply(row).theory().orElse(Double.NaN), 4));
+    }
+
+    private Optional<Value> spread(R row) {
+        return quoted.apply(row).spread().map(half -> Value.of(half, 4));
     }
 
     private OverlayFits fits(R row) {

@@ -16,6 +16,9 @@ import java.util.OptionalDouble;
  */
 record QuotedAlpha(String name, OverlayFits fits, boolean isUsual, OptionalDouble theory) {
 
+    /** Vuong's z of the tail must be below this. A few in a thousand small preferential overlays have a z just below 0. */
+    private static final double EXPONENTIAL_Z_MAX = -0.5;
+
     /** The answer to the question whether the degrees follow a power law. */
     enum Conclusion {
         POWER_LAW("yes", "yes"),
@@ -57,9 +60,14 @@ record QuotedAlpha(String name, OverlayFits fits, boolean isUsual, OptionalDoubl
         };
     }
 
-    /** The tail alone rarely tells an exponential law from a power law, but all degrees together do. */
+    /**
+     * The tail alone rarely tells an exponential law from a power law reliably. All degrees together do, but a single peer with fewer
+     * links than the others spoils that fit. So the tail has to lean towards the exponential law too.
+     */
     private Conclusion conclusion(PowerLawStudy study) {
-        boolean isExponential = theory.isEmpty() && study.whole().exponential().favoursAlternative();
+        boolean isExponential = theory.isEmpty()
+                && study.whole().exponential().favoursAlternative()
+                && study.tail().exponential().z() < EXPONENTIAL_Z_MAX;
         return switch (study.finding()) {
             case POWER_LAW -> Conclusion.POWER_LAW;
             case REJECTED -> theory.isPresent() ? Conclusion.APPROXIMATE : Conclusion.REJECTED;
@@ -69,10 +77,18 @@ record QuotedAlpha(String name, OverlayFits fits, boolean isUsual, OptionalDoubl
         };
     }
 
+    Optional<Double> number() {
+        return isUsual ? fits.usualAlpha() : fits.alpha().map(MedianAlpha::median);
+    }
+
     /** The α without its spread, such as {@code 2.76}. */
     Optional<String> value() {
-        return (isUsual ? fits.usualAlpha() : fits.alpha().map(MedianAlpha::median))
-                .map(alpha -> Numbers.fixed(alpha, 2));
+        return number().map(alpha -> Numbers.fixed(alpha, 2));
+    }
+
+    /** The name of the fit that gives the α; empty if there is no α. */
+    Optional<String> fitName() {
+        return number().map(any -> isUsual ? "usual" : "discrete");
     }
 
     Optional<Double> spread() {
