@@ -5,10 +5,13 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import dsim.reports.table.Cells;
 import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableRow;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,24 +21,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for columns that could be the ends of the edges instead of a table's first columns. Such columns either have the names of two ends,
- * or their values behave like nodes: many occur in both columns.
+ * Checks the guess that the first two columns of a table are the ends of its edges. A <i>rival</i> is another pair of columns whose values
+ * behave like nodes: they repeat, and many occur in both columns.
  *
- * <p>Values alone prove little. The two ends in a bipartite graph share no value, and small weights look like the numbers of nodes. So
- * values lead to a refusal only if something also speaks against the first columns. Otherwise, they lead to a warning.
+ * <p>Values alone prove little. The two ends in a bipartite graph share no value, and small weights look like the numbers of nodes. So a
+ * rival leads to a refusal only if the first columns make no sense as a graph. Any other doubt leads to a warning.
  */
 final class RivalEnds {
-    /** Two names with the same ending, such as {@code node1_id,node2_id} or {@code sender,receiver}. */
-    private static final Pattern NAMES_OF_ENDS = Pattern.compile("(?:(node|vertex|peer|user)(id|)[01a]"
-            + "|source|src|from|sender|parent|u)(?!port)(\\w*),"
-            + "(?:\\1\\2[12b]|target|dst|dest|destination|to|receiver|recipient|child|v)\\3");
-
-    private static final Pattern NAME_OF_ATTRIBUTE =
-            Pattern.compile("(edge|link)[12]?id|round|step|year|\\w*(time|timestamp)|date"
-                    + "|(weight|cost|fee|amount|length|distance|capacity|count|rating|score)[12]?");
 
     /** Seconds or milliseconds since 1970, or a date. */
     private static final Pattern TIME = Pattern.compile("1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*");
+
+    private static final Pattern FRACTION_OR_NEGATIVE = Pattern.compile("\\d*[.,]0*[1-9]\\d*|-[\\d.,]+");
 
     private static final int ROWS_MAX = 200_000;
     private static final int COLUMNS_MAX = 24;
@@ -64,54 +61,50 @@ final class RivalEnds {
      * @throws AmbiguousEndsException if other columns look more like the ends
      */
     Optional<String> check(EndColumns assumed) {
-        if (width <= assumed.target() + 1 || hasNamesOfEnds(assumed)) {
+        if (IntStream.range(assumed.target() + 1, width).allMatch(this::isWeight)) {
             return Optional.empty();
         }
-        // In id,parent,child, the parent belongs to the third column.
-        boolean isTree = (isParent(assumed.source()) || isParent(assumed.target()))
-                && !hasNamesOfEnds(new EndColumns(assumed.target(), assumed.target() + 1));
-        boolean behavesLikeNodes = isTree || !hasKey(assumed) && commonNodes(assumed) > 0;
-        Optional<EndColumns> named =
-                rivals(assumed).filter(this::hasNamesOfEnds).findFirst();
-        if (behavesLikeNodes) {
-            return named.map(this::warning);
-        } else if (named.isPresent()) {
-            throw refusal(named.get(), assumed);
-        }
-        Optional<EndColumns> rival = rivals(assumed)
-                .filter(pair -> commonNodes(pair)
-                        >= Math.min(COMMON_VALUES_MIN, 1 + values(pair.source()).size() / 4))
-                .filter(pair -> !hasKey(pair) || isId(assumed.source()))
-                .max(Comparator.comparing((EndColumns pair) -> !hasKey(pair)).thenComparingInt(this::commonNodes));
-        // Two columns of long ids can both look like times.
-        boolean isNoPairOfNodes = hasNameOfAttribute(assumed.source())
-                || hasNameOfAttribute(assumed.target())
-                || hasTimes(assumed.source()) != hasTimes(assumed.target());
-        if (rival.isPresent() && (isNoPairOfNodes || hasKey(assumed) && !mayBeTree(assumed, rival.get()))) {
+        Optional<EndColumns> rival = otherPairs(assumed)
+                .filter(pair -> !hasKey(pair)
+                        && commonNodes(pair)
+                                >= Math.min(
+                                        COMMON_VALUES_MIN,
+                                        1 + values(pair.source()).size() / 4))
+                .max(Comparator.comparingInt(this::commonNodes));
+        if (rival.isPresent() && fitsClearlyBetter(rival.get(), assumed)) {
             throw refusal(rival.get(), assumed);
         }
-        return rival.or(() -> afterIds(assumed)).map(this::warning);
+        boolean isDoubtful = header.isPresent() || rival.isPresent() && (hasKey(assumed) || commonNodes(assumed) == 0);
+        return isDoubtful ? Optional.of(warning(assumed, rival)) : Optional.empty();
     }
 
-    /** If the first column may number the edges, the next two columns could be the ends, whatever their values are. */
-    private Optional<EndColumns> afterIds(EndColumns assumed) {
-        boolean mayBeId =
-                isId(assumed.source()) || Cells.key(name(assumed.source())).matches("row|index");
-        return Optional.of(new EndColumns(assumed.target(), assumed.target() + 1))
-                .filter(pair -> mayBeId && !repeats(assumed.source()) && !hasAttribute(pair));
+    private boolean fitsClearlyBetter(EndColumns rival, EndColumns assumed) {
+        boolean linksTimesToNodes = hasTimes(assumed.source()) != hasTimes(assumed.target());
+        boolean linksIdsToNodes = hasKey(assumed)
+                && rival.source() <= assumed.target()
+                && Collections.disjoint(
+                        values(assumed.source()).elementSet(),
+                        values(assumed.target()).elementSet());
+        return linksTimesToNodes || linksIdsToNodes || isOneToOne(assumed);
     }
 
-    /** Whether the first columns may be children and their parents, which are followed by one weight or by the rival's two columns. */
-    private boolean mayBeTree(EndColumns assumed, EndColumns rival) {
-        return commonNodes(assumed) > 0
-                && !isId(assumed.source())
-                && (width == assumed.target() + 2
-                        || rival.source() > assumed.target()
-                                && (repeats(assumed.source()) || repeats(assumed.target())));
+    /** Whether each value always stands beside the same other value, like an id beside its name. No node would have more than two links. */
+    private boolean isOneToOne(EndColumns pair) {
+        long edges = Streams.stream(table.rows())
+                .limit(ROWS_MAX)
+                .map(row -> List.of(row.cell(pair.source()), row.cell(pair.target())))
+                .distinct()
+                .count();
+        return edges == values(pair.source()).elementSet().size()
+                && edges == values(pair.target()).elementSet().size();
     }
 
-    private String warning(EndColumns rival) {
-        return "other columns could be the ends too: to use them, give --edges --column " + choice(rival);
+    private String warning(EndColumns assumed, Optional<EndColumns> rival) {
+        String otherEnds = rival.filter(pair -> hasKey(assumed) || commonNodes(pair) > commonNodes(assumed))
+                .map(this::choice)
+                .orElse("A,B");
+        return "the columns " + choice(assumed.source()) + " and " + choice(assumed.target())
+                + " were taken for the ends of the edges: to use others, give --edges --column " + otherEnds;
     }
 
     private AmbiguousEndsException refusal(EndColumns rival, EndColumns assumed) {
@@ -119,7 +112,7 @@ final class RivalEnds {
                 header.orElse(table.sample().get(0)).line(), ImmutableList.of(choice(rival), choice(assumed)));
     }
 
-    private Stream<EndColumns> rivals(EndColumns assumed) {
+    private Stream<EndColumns> otherPairs(EndColumns assumed) {
         return IntStream.range(assumed.source(), width)
                 .boxed()
                 .flatMap(
@@ -127,36 +120,17 @@ final class RivalEnds {
                 .filter(pair -> !pair.equals(assumed));
     }
 
-    private boolean hasNamesOfEnds(EndColumns pair) {
-        String left = Cells.key(name(pair.source()));
-        String right = Cells.key(name(pair.target()));
-        return Stream.of(left + "," + right, right + "," + left)
-                .anyMatch(names -> NAMES_OF_ENDS.matcher(names).matches());
-    }
-
-    private boolean isParent(int column) {
-        return Cells.key(name(column)).matches("parent(id)?");
-    }
-
-    private boolean isId(int column) {
-        return Cells.key(name(column)).matches("(edge|link)?id|nr|no");
-    }
-
     /** Whether a column contains each value only once: the ids of edges, or the children in a tree. */
     private boolean hasKey(EndColumns pair) {
         return !repeats(pair.source()) || !repeats(pair.target());
     }
 
-    private boolean hasAttribute(EndColumns pair) {
-        return isAttribute(pair.source()) || isAttribute(pair.target());
-    }
-
-    private boolean isAttribute(int column) {
-        return hasNameOfAttribute(column) || hasTimes(column);
-    }
-
-    private boolean hasNameOfAttribute(int column) {
-        return NAME_OF_ATTRIBUTE.matcher(Cells.key(name(column))).matches();
+    /** Whether a column cannot contain nodes, by its name or by its numbers. */
+    private boolean isWeight(int column) {
+        return Cells.key(name(column)).equals("weight")
+                || table.sample().stream()
+                        .anyMatch(row ->
+                                FRACTION_OR_NEGATIVE.matcher(row.cell(column)).matches());
     }
 
     private boolean hasTimes(int column) {
@@ -167,7 +141,7 @@ final class RivalEnds {
 
     /** The number of values that occur in both columns; 0 if the values do not behave like nodes. */
     private int commonNodes(EndColumns pair) {
-        if (hasAttribute(pair)) {
+        if (hasTimes(pair.source()) || hasTimes(pair.target())) {
             return 0;
         }
         Set<String> sources = values(pair.source()).elementSet();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** An edge table with further columns gives the fit of its two columns of nodes, or is refused with a command that does. */
+/** An edge table with further columns gives the fit of its two columns of nodes, or is warned of or refused with an option that does. */
 class EdgeColumnsTest {
     private static final int NODES = 300;
 
@@ -30,23 +30,24 @@ class EdgeColumnsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "id,edge1_id,edge2_id,node1_id,node2_id,capacity | N,K,K,U,V,K | node1_id,node2_id",
-                "channel,left,right,capacity | cN,pU,pV,K | left,right",
-                "round;sender;receiver | W;U;V | sender,receiver",
-                "caller,time,callee | U,T,V | caller,callee",
-                "time,amount,payer,payee | T,W,U,V | payer,payee",
-                "id,parent,child | N,U,V | parent,child",
-                "nr,a,b | N,U,V | a,b",
-                "fee1,fee2,node1_id,node2_id | W,W,U,V | node1_id,node2_id",
-                "round,left,right | W,U,V | left,right",
-                "node1_id,node1_name,node2_id,node2_name | U,pU,V,pV | node1_id,node2_id",
-                "'' | T U V | 2,3",
-                "'' | N,U,V,W | 2,3",
+                "id,edge1_id,edge2_id,node1_id,node2_id,capacity | N,K,K,U,V,K | node1_id,node2_id | true",
+                "channel,left,right,capacity | cN,pU,pV,K | left,right | true",
+                "round;sender;receiver | W;U;V | sender,receiver | false",
+                "caller,time,callee | U,T,V | caller,callee | true",
+                "time,amount,payer,payee | T,W,U,V | payer,payee | true",
+                "id,parent,child | N,U,V | parent,child | false",
+                "t,peer,neighbour | W,U,V | peer,neighbour | false",
+                "nr,a,b | N,U,V | a,b | false",
+                "fee1,fee2,node1_id,node2_id | W,W,U,V | node1_id,node2_id | true",
+                "round,left,right | W,U,V | left,right | false",
+                "node1_id,node1_name,node2_id,node2_name | U,pU,V,pV | node1_id,node2_id | true",
+                "'' | T U V | 2,3 | true",
+                "'' | N,U,V,W | 2,3 | false",
             })
-    void offersTheColumnsOfTheNodes(String header, String layout, String ends) throws IOException {
+    void offersTheColumnsOfTheNodes(String header, String layout, String ends, boolean isRefused) throws IOException {
         double alpha = fit(measure("", "U V")).get("alpha").asDouble();
 
-        measure(header, layout).assertSays(ExitCode.USAGE, "--column " + ends);
+        measure(header, layout).assertSays(isRefused ? ExitCode.USAGE : ExitCode.OK, "--column " + ends);
 
         JsonNode named = fit(measure(header, layout, "--column", ends));
         assertEquals(NODES, named.get("n").asInt());
@@ -82,21 +83,30 @@ class EdgeColumnsTest {
                 "'' | N V | ' W' | true",
                 "id,left,right | N,U | ,900V | true",
                 "id,boss,weight | N,V | ,W | false",
-                "client,server,src_port,dst_port | cU,sV | ,K,80 | false",
+                "client,server,src_port,dst_port | cU,sV | ,K,80 | true",
                 "row,col,value | N,V | ,W | true",
                 "id,parent_id,sender,receiver | N,V | ,pU,pW | true",
-                "author,forum,id,parent_id | aU,fW | ,N,V | false",
-                "id,parent_id,age | N,W | ,U | false",
+                "author,forum,id,parent_id | aU,fW | ,N,V | true",
+                "id,parent_id,age | N,W | ,U | true",
                 "index,user,item | N,uU | ,iV | true",
-                "id,parent,age | N,V | ,W | false",
+                "id,parent,age | N,V | ,W | true",
                 "node,neighbour,sent,received | N,V | ,U,U | true",
                 "employee,boss,weight | N,V | ,W | false",
-                "new,old,start,end | N,V | ,T,T | false",
+                "new,old,start,end | N,V | ,T,T | true",
                 "'' | U 900V | ' W' | true",
                 "author,paper,cites,reads | aU,pV | ,W,W | true",
-                "actor,film,start,end | aU,pV | ,T,T | false",
+                "round,player,score | N,V | ,W | true",
+                "step,next,a,b | U,V | ,W,W | true",
+                "client,server,sent,received | cN,sV | ,W,W | true",
+                "a,b,weight | U,V | ,W | false",
+                "gene1,gene2,score | U,V | ,0.W | false",
+                "source,target,cost | U,V | ,W | false",
+                "'' | U V | ' W' | false",
+                "'' | U V | ' W T' | false",
+                "actor,film,start,end | aU,pV | ,T,T | true",
             })
-    void readsTreesAndBipartiteGraphs(String header, String ends, String attributes, boolean warns) throws IOException {
+    void readsTreesAndBipartiteAndWeightedGraphs(String header, String ends, String attributes, boolean warns)
+            throws IOException {
         Shell.Said said = measure(header, ends + attributes);
 
         assertEquals(fit(measure("", ends)).get("alpha"), fit(said).get("alpha"));
