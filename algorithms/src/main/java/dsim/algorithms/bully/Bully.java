@@ -81,6 +81,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                         "without probes, announcements arrive in the order in which they were made: a node follows the last one")
                 .revision(2, "a node that starts late is not the initial leader")
                 .revision(3, "nodes that start less than a second apart are not late")
+                .with(ElectionDescription.revisedCount(4))
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))

@@ -61,6 +61,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .assumes("no message is lost and no node crashes")
                 .revision(2, "a node that starts late is not the initial leader")
                 .revision(3, "nodes that start less than a second apart are not late")
+                .with(ElectionDescription.revisedCount(4))
                 .with(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))

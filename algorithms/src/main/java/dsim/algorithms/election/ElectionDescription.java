@@ -93,13 +93,21 @@ public final class ElectionDescription {
                 .metric(PERIODS.metric(
                         "election.count",
                         Unit.COUNT,
-                        "periods without a leader; its parts count those that ended in agreement, and the elections"
-                                + " that nodes began",
+                        "elections; its parts count the periods without a leader, the periods that ended in agreement, and the elections that single nodes began",
                         LeaderlessPeriods::count))
                 .metric(AgreementShare.definition(shared -> {
                     Leadership leadership = shared.of(LEADERSHIP);
                     return new AgreementShare(() -> leadership.live() > 0, leadership::hasCommonLeader);
                 }));
+    }
+
+    /** The correction of the shared metrics, as the revision with the given number. */
+    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> revisedCount(int number) {
+        return election -> election.revision(
+                number,
+                "starts at one instant are one election, and a start after an election has died out is another",
+                "election.count",
+                "election.duration");
     }
 
     /** The metric {@link FirstElection}, for an algorithm whose members know each other from the start. */

@@ -30,14 +30,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The elections of a run. An election lasts from the first node that misses its leader or starts one until all agree; elections
- * that other nodes start meanwhile, or at the same instant, belong to it. Its messages are those sent before the next one begins:
- * the last ones are sent when all agree already.
+ * The elections of a run, as {@link LeaderlessPeriods} separates them. An election includes all messages until the next election begins,
+ * because its last messages are sent when all nodes agree already.
  */
 public final class ElectionHistory implements TraceSink {
     private static final int STATEMENTS_MAX = 5;
 
     private final Leadership leadership = new Leadership();
+    private final LeaderlessPeriods periods = new LeaderlessPeriods(leadership);
     private final Occasions occasions = new Occasions();
     private final ImmutableMap<Class<?>, String> counted;
     private final List<ObservedElection> elections = new ArrayList<>();
@@ -108,6 +108,7 @@ public final class ElectionHistory implements TraceSink {
     @Override
     public void on(TraceEvent event) {
         leadership.on(event);
+        periods.on(event);
         occasions.on(event);
         switch (event.kind()) {
             case DELIVER -> {
@@ -197,7 +198,7 @@ public final class ElectionHistory implements TraceSink {
     private ObservedElection begin(TraceEvent event, String reason) {
         Occasion occasion = occasions.explain(event, isReaction && isForStranger);
         Optional<ObservedElection> before = last();
-        if (before.isPresent() && (before.get().leader.isEmpty() || before.get().atNanos == event.timeNanos())) {
+        if (before.isPresent() && periods.elections() == elections.size()) {
             before.get().leader = Optional.empty();
             before.get().addOccasion(occasion);
             return before.get();

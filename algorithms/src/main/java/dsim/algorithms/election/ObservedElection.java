@@ -4,7 +4,9 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One election of a run, as the trace shows it. {@link ElectionHistory} fills it; the table of elections and theory read it. */
 public final class ObservedElection {
@@ -62,8 +65,8 @@ public final class ObservedElection {
     /** Why it began. If a false alarm comes true before all nodes agree, the failure of the leader takes its place. */
     Occasion occasion;
 
-    /** A crash or a restart that made a further node start before all had agreed. */
-    private Optional<Occasion> laterOccasion = Optional.empty();
+    /** The joins, crashes and restarts that made further nodes start before all had agreed. */
+    private final Set<Occasion> laterOccasions = new LinkedHashSet<>();
 
     ObservedElection(long atNanos, Address firstNode, String reason, Occasion occasion) {
         this.occasion = occasion;
@@ -75,17 +78,17 @@ public final class ObservedElection {
     void addOccasion(Occasion later) {
         if (occasion.kind() == Occasion.Kind.FALSE_ALARM && later.isFailure()) {
             occasion = later;
-        } else if (laterOccasion.isEmpty()
-                && later.kind() != occasion.kind()
-                && (later.kind() == Occasion.Kind.CRASH || later.kind() == Occasion.Kind.RESTART)) {
-            laterOccasion = Optional.of(later);
+        } else if (later.changesMembers()) {
+            laterOccasions.add(later);
         }
     }
 
     /** What it belongs to, such as {@code at the start and after p7's crash}. */
     String phrase() {
-        return occasion.phrase()
-                + laterOccasion.map(later -> " and " + later.phrase()).orElse("");
+        Set<Occasion> all = Sets.union(Set.of(occasion), laterOccasions);
+        return Multimaps.index(all, Occasion::kind).asMap().values().stream()
+                .map(Occasion::phrase)
+                .collect(Collectors.joining(" and "));
     }
 
     /** Whether the nodes are still electing because they have wrongly given up this leader. */

@@ -1,6 +1,7 @@
 package dsim.algorithms.election;
 
 import com.google.common.base.Ascii;
+import java.util.Collection;
 
 /**
  * What an election belongs to.
@@ -25,7 +26,7 @@ record Occasion(Kind kind, String node) {
 
         private final String phrase;
 
-        /** The phrase for several elections. */
+        /** The phrase for several occasions. */
         final String plural;
 
         Kind(String phrase, String plural) {
@@ -39,9 +40,14 @@ record Occasion(Kind kind, String node) {
         }
     }
 
-    /** The occasion in a sentence, such as {@code after p7's crash}. */
-    String phrase() {
-        return kind.phrase.replace("NODE", node);
+    /** Occasions of one kind in a sentence, such as {@code after p7's crash} or {@code after crashes}. */
+    static String phrase(Collection<Occasion> alike) {
+        Occasion first = alike.iterator().next();
+        return alike.size() == 1 ? first.kind.phrase.replace("NODE", first.node) : first.kind.plural;
+    }
+
+    boolean changesMembers() {
+        return kind == Kind.JOIN || kind == Kind.CRASH || kind == Kind.RESTART;
     }
 
     /** Whether the node has really become unavailable. */

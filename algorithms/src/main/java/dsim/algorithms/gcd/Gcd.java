@@ -163,6 +163,7 @@ public final class Gcd implements AlgorithmProvider {
                         "election.duration")
                 .revision(4, ANY_GREETING)
                 .revision(5, "a member that has mistaken the sender of an announcement finds the true leader")
+                .with(ElectionDescription.revisedCount(6))
                 .live(
                         "bully",
                         "Joins a group at its Group Coordinator Daemon and takes part in elections",

@@ -69,6 +69,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .revision(2, "a lap that has missed the return of a higher node starts a new election")
                 .revision(3, "a node that starts late is not the initial leader")
                 .revision(4, "nodes that start less than a second apart are not late")
+                .with(ElectionDescription.revisedCount(5))
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
