@@ -14,15 +14,20 @@ import java.util.Optional;
  * @param edits later edits take precedence
  * @param seed the seed; takes precedence over all others
  * @param environment the environment variables; only {@value #SEED_VARIABLE} is used
+ * @param isProlonged whether {@code --until} lets the run go on after the end that the scenario gives it
  */
-public record Overrides(ImmutableList<Edit> edits, Optional<String> seed, ImmutableMap<String, String> environment) {
+public record Overrides(
+        ImmutableList<Edit> edits,
+        Optional<String> seed,
+        ImmutableMap<String, String> environment,
+        boolean isProlonged) {
 
     /** The environment variable for the seed. */
     public static final String SEED_VARIABLE = "DSIM_SEED";
 
     /** No overrides. */
     public static Overrides none() {
-        return new Overrides(ImmutableList.of(), Optional.empty(), ImmutableMap.of());
+        return new Overrides(ImmutableList.of(), Optional.empty(), ImmutableMap.of(), false);
     }
 
     /** The overrides for some values of {@code --set}. */
@@ -31,7 +36,7 @@ public record Overrides(ImmutableList<Edit> edits, Optional<String> seed, Immuta
     }
 
     public Overrides with(List<Edit> further) {
-        return new Overrides(ImmutableList.copyOf(Iterables.concat(edits, further)), seed, environment);
+        return new Overrides(ImmutableList.copyOf(Iterables.concat(edits, further)), seed, environment, isProlonged);
     }
 
     /** Adds an override {@code path=value}. */
@@ -41,10 +46,14 @@ public record Overrides(ImmutableList<Edit> edits, Optional<String> seed, Immuta
 
     /** Sets the seed, such as {@code 42} or {@code su:1234567}. */
     public Overrides withSeed(String text) {
-        return new Overrides(edits, Optional.of(text), environment);
+        return new Overrides(edits, Optional.of(text), environment, isProlonged);
     }
 
     public Overrides withEnvironment(Map<String, String> variables) {
-        return new Overrides(edits, seed, ImmutableMap.copyOf(variables));
+        return new Overrides(edits, seed, ImmutableMap.copyOf(variables), isProlonged);
+    }
+
+    public Overrides prolonged() {
+        return new Overrides(edits, seed, environment, true);
     }
 }

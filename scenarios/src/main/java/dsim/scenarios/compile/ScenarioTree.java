@@ -39,6 +39,9 @@ final class ScenarioTree {
             Tree.Mapping written = scenario.copy();
             overrides.edits().forEach(edit -> apply(edit, scenario));
             setAside = setAside.and(SetAside.removeFrom(scenario, written));
+            if (overrides.isProlonged()) {
+                setAside = setAside.and(SetAside.removeFinalValues(scenario, written));
+            }
             overrides.seed().ifPresent(seed -> setSeed(Source.commandLine("--seed " + seed), seed, scenario));
         });
         return tree;

@@ -8,6 +8,7 @@ import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The checks with {@code as-written: true} that were removed from a scenario, because an option or another file has changed it. A
@@ -35,13 +36,22 @@ public record SetAside(ImmutableSet<String> checks) {
                 .allMatch(key -> changed.value(key)
                         .map(FlowText::of)
                         .equals(written.value(key).map(FlowText::of)));
-        if (isSame || !(changed.value(EXPECT).orElse(null) instanceof Tree.Listing checks)) {
+        return isSame ? NONE : remove(changed, written, check -> true);
+    }
+
+    /** Removes the marked limits of metrics, for a run that ends later than written. A later end does not affect deadlines. */
+    static SetAside removeFinalValues(Tree.Mapping changed, Tree.Mapping written) {
+        return remove(changed, written, check -> check.value("metric").isPresent());
+    }
+
+    private static SetAside remove(Tree.Mapping changed, Tree.Mapping written, Predicate<Tree.Mapping> isAffected) {
+        if (!(changed.value(EXPECT).orElse(null) instanceof Tree.Listing checks)) {
             return NONE;
         }
         List<String> before =
                 written.mappingsIn(EXPECT).values().stream().map(FlowText::of).toList();
         List<Tree.Mapping> removed = changed.mappingsIn(EXPECT).values().stream()
-                .filter(SetAside::isMarked)
+                .filter(isAffected.and(SetAside::isMarked))
                 .filter(check -> before.contains(FlowText.of(check)))
                 .toList();
         checks.items().removeAll(removed);

@@ -87,7 +87,12 @@ public record Request(RequestReader reader, RunSource source, Overrides override
 
     /** Compiles the scenario, and reports nothing. */
     public ParseResult read() {
-        return reader.read(this);
+        ParseResult reading = reader.read(this);
+        Optional<Duration> planned =
+                reading.scenario().flatMap(scenario -> scenario.stop().at());
+        boolean isProlonged =
+                until.isPresent() && planned.isPresent() && end().orElseThrow().compareTo(planned.get()) > 0;
+        return isProlonged ? reader.read(new Request(reader, source, overrides.prolonged(), until)) : reading;
     }
 
     /** Compiles the scenario, and reports its warnings. Throws a {@code UsageException} if it is invalid. */

@@ -38,7 +38,7 @@ public final class RequestReader {
 
     /** In a grid, an added fault need not suit every point, so it is not compared with the starts and the workload. */
     ParseResult valid(Request request, boolean isOfGrid) {
-        ParseResult reading = read(request);
+        ParseResult reading = request.read();
         for (Diagnostic problem : reading.problems()) {
             for (Edit edit : request.edits()) {
                 if (edit.hides(problem)) {
