@@ -74,6 +74,11 @@ public final class Gossip implements AlgorithmProvider {
                 .revision(2, "with misses: 1, a neighbour that answers before the next request is alive")
                 .revision(3, "the list of a crashed seed does not count", "seeds.wrong-degrees", "gossip.false-deaths")
                 .revision(4, "times of detection are exact", "gossip.detection")
+                .revision(
+                        5,
+                        "a seed need not remove a dead peer that it no longer lists",
+                        "dead-reported",
+                        "no-unreported-deaths")
                 .observedTheory(GossipTheory::of)
                 .narrator(GossipNarration.SENTENCES)
                 .build();

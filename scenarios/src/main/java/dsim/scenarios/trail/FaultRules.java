@@ -102,6 +102,7 @@ final class FaultRules {
                 faults.all.reverse().stream()
                         .filter(step -> step.is(Kind.CRASH) && (nodes.contains(step.node()) || step.end.isEmpty()))
                         .limit(2));
+        ranking.propose(DIRECT - 2 * NEXT, faults.separating(complaint.nodes));
         if (complaint.isOmission) {
             ranking.propose(DIRECT - NEXT, faults.lasting());
         }

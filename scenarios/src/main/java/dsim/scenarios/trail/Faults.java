@@ -53,6 +53,14 @@ final class Faults {
         return all.reverse().stream().filter(fault -> fault.end.isEmpty());
     }
 
+    /** The cuts and partitions that still separate some of the nodes when the check fails, latest first. */
+    Stream<Step> separating(List<Address> nodes) {
+        return lasting()
+                .filter(fault -> fault.subject() instanceof FaultReport.Line line
+                        && (kindOf(line) == FaultKind.CUT || kindOf(line) == FaultKind.PARTITION)
+                        && nodes.stream().anyMatch(from -> nodes.stream().anyMatch(to -> covers(line, from, to))));
+    }
+
     /** When a fault ended; {@link Long#MAX_VALUE} if it lasts. */
     static long endOf(Step fault) {
         return fault.end.map(TraceEvent::timeNanos).orElse(Long.MAX_VALUE);

@@ -103,18 +103,24 @@ public final class Trail {
         return Contradiction.among(operations);
     }
 
-    /** The most telling rows that fit into a number of lines of a terminal. Only the most telling messages may take two lines. */
+    /**
+     * The most telling rows that fit into a number of lines of a terminal. Only the most telling messages may take two lines. The most
+     * telling fault is shown even if it does not fit, because the reader looks for it first.
+     */
     public Excerpt inLines(int lines) {
         List<Step> ranked = ranking.withoutBackground();
         List<Step> leading =
                 ranked.stream().filter(Step::isMessage).limit(LONG_MESSAGES).toList();
+        Optional<Step> cause =
+                ranking.core().stream().filter(faults.all::contains).findFirst();
         return excerpt(
                 ranked,
                 row -> row.stream().anyMatch(step -> leading.contains(step) || !step.isMessage())
                         ? 2 * WIDTH - WIDTH / 5
                         : WIDTH,
-                (added, excerpt) -> linesOf(excerpt)
-                        <= (ranking.rankOf(added) < Ranking.POSSIBLE ? lines : lines - RESERVED_LINES));
+                (added, excerpt) -> cause.equals(Optional.of(added))
+                        || linesOf(excerpt)
+                                <= (ranking.rankOf(added) < Ranking.POSSIBLE ? lines : lines - RESERVED_LINES));
     }
 
     private static int linesOf(Excerpt excerpt) {

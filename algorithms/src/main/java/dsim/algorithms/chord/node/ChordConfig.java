@@ -116,7 +116,7 @@ public record ChordConfig(
         return begin == Beginning.COMPLETE && rules == Rules.CORRECTED && members > 1 && members <= successors
                 ? Optional.of("a ring that begins complete needs successors + 1 members or more: with " + members
                         + " of them, set successors to " + (members - 1) + " at most")
-                : placement.problem(format, members);
+                : placement.problem(format, members, virtual);
     }
 
     /** Whether nodes follow {@link Rules#CLASSROOM}. Published nodes of the course do. */

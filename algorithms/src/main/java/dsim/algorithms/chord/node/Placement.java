@@ -42,8 +42,8 @@ public record Placement(
         return identifiers == Identifiers.ADDRESS && ids.isEmpty();
     }
 
-    /** Why so many members cannot be placed. */
-    Optional<String> problem(WireFormat format, int members) {
+    /** Why so many members cannot be placed, if each node runs {@code virtual} members. */
+    Optional<String> problem(WireFormat format, int members, int virtual) {
         int bits = format.space().bits();
         ImmutableList<Long> given = ids.orElse(ImmutableList.of());
         if (isByAddress()) {
@@ -52,9 +52,13 @@ public record Placement(
             return Optional.of("in this dialect, identifiers follow from addresses: remove 'ids' and 'identifiers'");
         } else if (ids.isPresent() && identifiers == Identifiers.RANDOM) {
             return Optional.of("'ids' cannot be combined with 'identifiers: random'");
-        } else if (ids.isPresent()
-                && (given.size() != members || ImmutableSet.copyOf(given).size() != members)) {
-            return Optional.of("'ids' needs " + members + " different identifiers, one for each member");
+        } else if (ImmutableSet.copyOf(given).size() < given.size()) {
+            return Optional.of("'ids' repeats an identifier, but each member needs a different one");
+        } else if (ids.isPresent() && given.size() != members) {
+            boolean fillsNodes = !given.isEmpty() && given.size() % virtual == 0;
+            return Optional.of("'ids' needs one identifier for each of the " + members + " members, but lists "
+                    + given.size()
+                    + (fillsNodes ? ". To change the size of the ring, give --nodes " + given.size() / virtual : ""));
         } else if (BigInteger.valueOf(members - 1L).bitLength() > bits) {
             return Optional.of(members + " members need more than " + bits + " bits");
         }

@@ -83,6 +83,11 @@ public final class Lab {
                         "no-unreported-deaths",
                         "gossip.detection",
                         "gossip.false-deaths")
+                .revision(
+                        8,
+                        "a seed need not remove a dead peer that it no longer lists",
+                        "dead-reported",
+                        "no-unreported-deaths")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))

@@ -260,7 +260,7 @@ public final class DeathReports implements ReportObserver {
         return Numbers.grouped(nanos / 1e9, 1) + "\u00a0s";
     }
 
-    private static String listed(List<String> all) {
+    static String listed(List<String> all) {
         int head = Math.min(all.size(), NAMES_MAX) - 1;
         String last = all.size() > NAMES_MAX ? Numbers.counted(all.size() - head, "other") : all.get(head);
         return head == 0 ? last : String.join(", ", all.subList(0, head)) + " and " + last;

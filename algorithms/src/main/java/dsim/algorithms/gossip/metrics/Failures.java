@@ -107,7 +107,7 @@ final class Failures implements TraceSink {
     }
 
     private void onDetection(TraceEvent event, PeerId peer) {
-        detected.add(peer);
+        changes += detected.add(peer) ? 1 : 0;
         Optional<Long> earlierCrash = lostRequests.endWait(event.node(), peer.address());
         Optional<Long> crashed = Optional.ofNullable(crashedAtNanos.get(peer)).or(() -> earlierCrash);
         if (crashed.isPresent()) {
@@ -118,7 +118,7 @@ final class Failures implements TraceSink {
         }
     }
 
-    /** Increases whenever {@link #unreported} changes. */
+    /** Increases whenever {@link #unreported} or {@link #isDetected} changes. */
     long changes() {
         return changes;
     }
@@ -151,6 +151,14 @@ final class Failures implements TraceSink {
     /** The peers that are down and that no seed has removed from its list, in the order of their crashes. */
     Map<Address, PeerId> unreported() {
         return unreported;
+    }
+
+    /** The {@link #unreported} peers that no neighbour has declared dead. */
+    List<Address> undetected() {
+        return unreported.values().stream()
+                .filter(peer -> !isDetected(peer))
+                .map(PeerId::address)
+                .toList();
     }
 
     /** Time in seconds from a crash to its detection by each neighbour; the value is the longest. */

@@ -7,12 +7,15 @@ import dsim.algorithms.gossip.metrics.Deliveries.Duplicate;
 import dsim.algorithms.gossip.metrics.Failures.FalseDeath;
 import dsim.algorithms.gossip.metrics.SeedLists.WrongEntry;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -143,14 +146,17 @@ final class GossipChecks {
 
     /**
      * Every peer that is down was removed from the list of a seed. Exempt are peers without a live neighbour that no peer has
-     * declared dead.
+     * declared dead, and peers that were declared dead and that no seed lists any more.
      */
     static final class DeadReported implements Condition {
         private final Failures failures = new Failures();
         private final Overlay overlay = new Overlay();
         private Optional<PeerId> due = Optional.empty();
         private long computedAt = -1;
-        private final Set<Address> seeds = new HashSet<>();
+
+        /** The peers that each seed of this run lists. A seed begins with an empty list when it restarts. */
+        private final Map<Address, Set<Address>> lists = new HashMap<>();
+
         private final Set<Address> down = new HashSet<>();
 
         /** Whether a run without a reported crash is vacuous. Otherwise it is enough that peers have watched each other. */
@@ -164,22 +170,37 @@ final class GossipChecks {
         public void on(TraceEvent event) {
             failures.on(event);
             overlay.on(event);
-            if (event.subject() instanceof Registered) {
-                seeds.add(event.node());
+            if (event.subject() instanceof Registered registered) {
+                listOf(event.node()).add(registered.peer().address());
+            } else if (event.subject() instanceof Removed removed) {
+                listOf(event.node()).remove(removed.peer().address());
             } else if (event.kind() == TraceEvent.Kind.CRASH) {
                 down.add(event.node());
             } else if (event.kind() == TraceEvent.Kind.START) {
                 down.remove(event.node());
+                if (lists.replace(event.node(), new HashSet<>()) != null) {
+                    computedAt = -1;
+                }
             }
             if (event.kind() != TraceEvent.Kind.SEND && event.kind() != TraceEvent.Kind.DELIVER) {
                 long now = overlay.changes() + failures.changes();
                 if (now != computedAt) {
                     computedAt = now;
                     due = failures.unreported().values().stream()
-                            .filter(peer -> failures.isDetected(peer) || overlay.isWatched(peer.address()))
+                            .filter(peer ->
+                                    failures.isDetected(peer) ? mayBeListed(peer) : overlay.isWatched(peer.address()))
                             .findFirst();
                 }
             }
+        }
+
+        private Set<Address> listOf(Address seed) {
+            return lists.computeIfAbsent(seed, first -> new HashSet<>());
+        }
+
+        /** If the seeds are other programs, their lists are unknown. */
+        private boolean mayBeListed(PeerId peer) {
+            return lists.isEmpty() || lists.values().stream().anyMatch(list -> list.contains(peer.address()));
         }
 
         @Override
@@ -196,18 +217,20 @@ final class GossipChecks {
         @Override
         public String explanation() {
             if (!holds()) {
-                int crashedSeeds = Sets.intersection(seeds, down).size();
+                int crashedSeeds = Sets.intersection(lists.keySet(), down).size();
                 return node().host() + " is down, and no seed has removed it"
                         + (crashedSeeds == 0
                                 ? ""
-                                : "; " + crashedSeeds + " of " + Numbers.counted(seeds.size(), "seed") + " crashed");
+                                : "; " + crashedSeeds + " of " + Numbers.counted(lists.size(), "seed") + " crashed");
             }
-            int unwatched = failures.unreported().size();
+            int unwatched = failures.undetected().size();
+            int unlisted = failures.unreported().size() - unwatched;
             if (failures.crashes() == 0) {
                 return "no peer crashed";
             }
             return "the seeds removed " + failures.removals() + " of "
                     + Numbers.counted(failures.crashes(), "crashed peer")
+                    + (unlisted == 0 ? "" : "; they no longer listed " + unlisted)
                     + (unwatched == 0 ? "" : "; " + unwatched + " had no live neighbour that could report the crash");
         }
 

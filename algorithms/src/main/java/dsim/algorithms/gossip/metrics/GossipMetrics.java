@@ -43,7 +43,7 @@ public final class GossipMetrics {
                         "dead-reported",
                         "every peer that is down was removed from the list of a seed."
                                 + " The check is vacuous until a seed has removed a peer."
-                                + " It covers only peers that had a live neighbour",
+                                + " It covers only peers that had a live neighbour. If no seed lists a peer any more, a neighbour only has to declare it dead",
                         run -> new GossipChecks.DeadReported(/* needsCrash= */ true))
                 .check(
                         "no-unreported-deaths",

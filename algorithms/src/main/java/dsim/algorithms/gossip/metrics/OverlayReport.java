@@ -12,6 +12,8 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The statistics and pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates receive the events. */
 record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) implements ReportObserver {
@@ -27,7 +29,7 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
     @Override
     public ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.addAll(overlay.pictures());
+        sections.addAll(overlay.pictures()).add(undetectedCrashes());
         ImmutableList<String> statistics =
                 GossipAnswer.statistics(deliveries.hops(), deliveries.redundancy(), failures.detection());
         // A run in which no crash is detected is about the spreading of messages, so their cost belongs to its answer.
@@ -41,6 +43,21 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
             sections.add(coverage(coverage));
         }
         return sections.build();
+    }
+
+    private Answer undetectedCrashes() {
+        List<String> watched = new ArrayList<>();
+        List<String> alone = new ArrayList<>();
+        failures.undetected().forEach(peer -> (overlay.isWatched(peer) ? watched : alone).add(peer.host()));
+        return Answer.of(
+                alone.isEmpty()
+                        ? ""
+                        : "Nobody reports the crash of " + DeathReports.listed(alone)
+                                + ", because no neighbour is left to notice it.",
+                watched.isEmpty()
+                        ? ""
+                        : "The run ends before a neighbour has detected the crash of " + DeathReports.listed(watched)
+                                + ". To see the report, let it run longer.");
     }
 
     private static Chart coverage(Measurement curve) {

@@ -24,10 +24,16 @@ final class Completion implements Condition {
     private final ImmutableList<Address> sources;
     private final Set<Address> down = new HashSet<>();
 
+    private boolean hasSourceRestarted;
+
+    /** Whether the source is a plain server. Unlike peers, its clients do not connect again. */
+    private final boolean hasServer;
+
     /** If false, a crashed node need not have the file, provided that some other node has received it. */
     private final boolean waitsForCrashed;
 
-    Completion(List<Address> sources, List<Address> downloaders, boolean waitsForCrashed) {
+    Completion(List<Address> sources, List<Address> downloaders, boolean hasServer, boolean waitsForCrashed) {
+        this.hasServer = hasServer;
         this.waitsForCrashed = waitsForCrashed;
         this.sources = ImmutableList.copyOf(sources);
         this.waiting = new LinkedHashSet<>(downloaders);
@@ -44,7 +50,7 @@ final class Completion implements Condition {
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             down.add(event.node());
         } else if (event.kind() == TraceEvent.Kind.START) {
-            down.remove(event.node());
+            hasSourceRestarted |= down.remove(event.node()) && sources.contains(event.node());
         }
     }
 
@@ -71,6 +77,9 @@ final class Completion implements Condition {
         }
         if (!sources.isEmpty() && down.containsAll(sources)) {
             return node.host() + " does not (the source '" + sources.get(0).host() + "' has crashed)";
+        }
+        if (hasServer && hasSourceRestarted) {
+            return node.host() + " does not (the server has restarted, and its clients never ask again)";
         }
         return node.host() + " does not" + (pieces == 0 ? ", and no piece has arrived anywhere" : "");
     }

@@ -16,8 +16,9 @@ import java.util.function.Predicate;
  * The distribution of a file to many nodes, with what limits it: sizes and bandwidths.
  *
  * @param parties the nodes, at least one of which has the file
+ * @param hasServer whether the nodes are a plain server and its clients, and not a swarm
  */
-public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
+public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolean hasServer) {
 
     private static final double BITS = 8;
 
@@ -35,6 +36,11 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
         private double upload() {
             return isUploading ? nodes.size() * up : 0;
         }
+    }
+
+    /** The distribution in a swarm. */
+    public Distribution(Torrent torrent, ImmutableList<Party> parties) {
+        this(torrent, parties, false);
     }
 
     public static Distribution ofSwarm(Deployment<SwarmConfig> run) {
@@ -63,7 +69,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
                 parties.add(party(group, clients, false, false));
             }
         }
-        return new Distribution(run.config().content().torrent(), parties.build());
+        return new Distribution(run.config().content().torrent(), parties.build(), true);
     }
 
     private static Party party(NodeGroup<?> group, ImmutableList<Address> nodes, boolean hasFile, boolean isUploading) {
@@ -131,12 +137,12 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties) {
 
     /** Whether every node that needs the file has received it. */
     public Condition isComplete() {
-        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), true);
+        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), hasServer, true);
     }
 
     /** Whether the file has reached some node, and all other nodes that need it and have not crashed. */
     public Condition isCompleteWhereRunning() {
-        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), false);
+        return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), hasServer, false);
     }
 
     private List<Address> nodes(Predicate<Party> which) {
