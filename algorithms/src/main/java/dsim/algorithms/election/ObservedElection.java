@@ -76,9 +76,10 @@ public final class ObservedElection {
     }
 
     void addOccasion(Occasion later) {
+        boolean isPartOfStart = occasion.kind() == Occasion.Kind.START && later.kind() == Occasion.Kind.JOIN;
         if (occasion.kind() == Occasion.Kind.FALSE_ALARM && later.isFailure()) {
             occasion = later;
-        } else if (later.changesMembers()) {
+        } else if (later.changesMembers() && !isPartOfStart) {
             laterOccasions.add(later);
         }
     }

@@ -10,6 +10,7 @@ import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.FaultPeriod;
 import dsim.network.TcpModel;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Language;
@@ -241,6 +242,21 @@ public record Correction(String owner, Revision revision) {
             owners.put(group.runs(), hasRevisions ? group.algorithm().revisions() : ImmutableList.of());
         }
         return owners.buildKeepingLast();
+    }
+
+    /** A corrected check changes no event by itself. But a run that waits for that check may now end at another time. */
+    boolean mayChangeEventsOf(Scenario scenario) {
+        return revision.changesEvents()
+                || (scenario.stop().latest().isPresent()
+                        && scenario.claims().stream().anyMatch(this::correctsGoal));
+    }
+
+    private boolean correctsGoal(ExpectationSpec claim) {
+        if (claim instanceof ExpectationSpec.Finally goal) {
+            return revision.results().contains(goal.check().name());
+        }
+        return claim instanceof ExpectationSpec.Eventually goal
+                && revision.results().contains(goal.check().name());
     }
 
     /** Whether this correction may change a value although all events are the same. */

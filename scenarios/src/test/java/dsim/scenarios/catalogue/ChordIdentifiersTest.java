@@ -64,8 +64,8 @@ class ChordIdentifiersTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "3 | ids: [1, 2] | needs 3 different",
-                "3 | ids: [1, 2, 2] | needs 3 different",
+                "3 | ids: [1, 2] | --nodes 2",
+                "3 | ids: [1, 2, 2] | repeats an identifier",
                 "2 | bits: 3, ids: [1, 8] | 8 needs more than 3 bits",
                 "9 | bits: 3, identifiers: random | 9 members need more",
                 "2 | ids: [1, 2], identifiers: random | cannot be combined"

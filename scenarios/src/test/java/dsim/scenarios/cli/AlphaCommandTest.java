@@ -142,7 +142,7 @@ class AlphaCommandTest {
         assertEquals(text.indexOf("does not hold"), text.lastIndexOf("does not hold"));
         assertTrue(page.substring(0, page.indexOf("</svg>")).contains("claimed"));
         assertTrue(page.substring(0, page.indexOf("<details>")).contains("degree x"));
-        assertFalse(page.substring(0, page.indexOf("<details>")).contains("<table>"));
+        assertTrue(page.substring(0, page.indexOf("<details>")).contains("<table>"));
     }
 
     @Test

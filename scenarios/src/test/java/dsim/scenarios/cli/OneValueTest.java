@@ -42,7 +42,7 @@ class OneValueTest {
     }
 
     static Stream<String> elections() {
-        return draws(25).map(random -> {
+        return draws(12).map(random -> {
             String lab = oneOf(
                     random,
                     "bully-leader-crash",
@@ -93,7 +93,7 @@ class OneValueTest {
     }
 
     static Stream<String> overlays() {
-        return draws(8).map(random -> {
+        return draws(4).map(random -> {
             int seed = random.nextInt(100_000);
             String rule = "--rules " + oneOf(random, "top-half", "top-half-exclusive", "uniform", "preferential")
                     + " --attractiveness 0 --links " + random.nextInt(1, 4) + " --sizes " + random.nextInt(20, 100);

@@ -9,6 +9,7 @@ import dsim.actor.Context;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.MetricDefinition;
+import dsim.check.Condition;
 import dsim.check.Measurement;
 import dsim.check.MessageCounts;
 import dsim.scenarios.cli.console.ExitCode;
@@ -91,6 +92,26 @@ class RevisionsTest {
 
         later.run("replay", "old").assertSays(ExitCode.DIVERGED, "alarm, revision 2: " + SHORTER, "alarm.count 2 2");
         later.run("replay", "old", "--against", "task.yaml").assertSays(ExitCode.DIVERGED, "not verifiable", SHORTER);
+    }
+
+    @Test
+    void areNamedIfACorrectedCheckEndsTheRunEarlier() throws IOException {
+        Files.writeString(
+                directory.resolve("wait.yaml"),
+                "stop: {done-between: 10ms..1s}\nnodes: {a: {run: alarm}}\nexpect: [{finally: ready}]\n");
+        with(withCheck(false)).run("run", "wait.yaml", "--out", "waited");
+
+        Shell later = with(withCheck(true).revision(2, "an alarm is always ready", "ready"));
+
+        later.run("replay", "waited").assertSays(ExitCode.DIVERGED, "alarm, revision 2");
+    }
+
+    private static Algorithm.Builder<Config, Ring, Ring> withCheck(boolean holds) {
+        return edition(500, 2)
+                .check(
+                        "ready",
+                        "the alarm is ready",
+                        run -> Condition.of(new MessageCounts(), any -> holds, any -> "1 alarm"));
     }
 
     @Test

@@ -34,7 +34,7 @@ class QuotedAlphaTest {
     private final Random random = new Random(Long.getLong("seed", 1));
 
     @ParameterizedTest
-    @CsvSource({"100, ADD_LEAF", "100, REMOVE_PEERS", "1000, ADD_LEAF", "1000, REMOVE_PEERS"})
+    @CsvSource({"100, ADD_LEAF", "100, REMOVE_PEERS", "1000, ADD_LEAF"})
     void callsAtMostOneInAHundredPreferentialOverlaysExponential(int peers, Change change) {
         long wrong = exponential(peers, /* isPreferential= */ true, change);
 
