@@ -170,6 +170,7 @@ public final class Gcd implements AlgorithmProvider {
                         mode -> mode.options(LiveBully.Options.class)
                                 .scenario(LiveBully.Options::scenario)
                                 .byDefault("inform-latecomers", "true")
+                                .byDefault("remember-refusals", "true")
                                 .announcingAddress()
                                 .alias("gcd", "gcd")
                                 .model(GroupModel::new)

@@ -47,6 +47,12 @@ public record GcdBullyConfig(
                 hidden = true)
         boolean informLatecomers,
 
+        @Param(
+                value = "an announcement without a name is not credited to a member that refuses connections",
+                byDefault = "false",
+                hidden = true)
+        boolean rememberRefusals,
+
         MessageFormat format) {
 
     public GcdBullyConfig {

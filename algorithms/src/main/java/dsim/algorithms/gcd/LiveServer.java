@@ -54,7 +54,7 @@ record LiveServer(
                     .append(bots)
                     .append(", start: {every: 200ms}, identity: ")
                     .append(LiveBully.ANY_IDENTITY)
-                    .append(", params: {inform-latecomers: true, order: ")
+                    .append(", params: {inform-latecomers: true, remember-refusals: true, order: ")
                     .append(Ascii.toLowerCase(order.name()))
                     .append("}}\n");
         }

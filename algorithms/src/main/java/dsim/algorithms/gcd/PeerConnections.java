@@ -127,6 +127,10 @@ final class PeerConnections {
         return asked.containsKey(peer);
     }
 
+    boolean isAsking(ProcessId member) {
+        return asked.containsValue(member);
+    }
+
     boolean hasRequests() {
         return !asked.isEmpty();
     }

@@ -71,10 +71,11 @@ final class SignsOfLife {
     }
 
     /** The leader of an announcement without a name: the highest listed member that answers probes, or has answered the election. */
-    Optional<ProcessId> likelyLeader(ImmutableMap<ProcessId, Address> listed, boolean isElecting) {
+    Optional<ProcessId> likelyLeader(ImmutableMap<ProcessId, Address> listed, boolean isElecting, EndedMembers ended) {
         ImmutableList<ProcessId> candidates = (listed.isEmpty() ? members.others() : listed)
                 .keySet().stream()
                         .filter(id -> config.order().isAbove(id, self) && !(isElecting && disconnected.contains(id)))
+                        .filter(id -> !ended.contains(id))
                         .sorted(config.order())
                         .collect(ImmutableList.toImmutableList());
         return Streams.findLast(candidates.stream().filter(id -> !silent.contains(id) || answered.contains(id)))

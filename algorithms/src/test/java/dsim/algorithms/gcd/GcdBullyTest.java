@@ -33,6 +33,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each message and each wait of one member alone, between one below and one above it. */
 class GcdBullyTest {
@@ -44,6 +46,9 @@ class GcdBullyTest {
     private static final ProcessId MIDDLE = new ProcessId(200, 1000250);
     private static final ProcessId HIGH = new ProcessId(299, 1000002);
     private static final ImmutableMap<ProcessId, Address> GROUP = ImmutableMap.of(LOW, at(1), HIGH, at(3), SELF, at(2));
+
+    private static final ImmutableMap<ProcessId, Address> FOUR =
+            ImmutableMap.of(LOW, at(1), MIDDLE, at(4), HIGH, at(3), SELF, at(2));
 
     private final RecordingContext<GroupMessage, Timer> context = new RecordingContext<>(at(2));
 
@@ -65,6 +70,7 @@ class GcdBullyTest {
                 Optional.of(Range.just(Duration.ofSeconds(1))),
                 feigns,
                 0,
+                true,
                 true,
                 new MessageFormat(dialect, 4));
     }
@@ -297,23 +303,84 @@ class GcdBullyTest {
     /** The true leader was not the one that this member took for it. */
     @Test
     void followsAnotherListedMemberWhenTheFirstAnswersNoProbe() {
-        ImmutableMap<ProcessId, Address> four = ImmutableMap.of(LOW, at(1), MIDDLE, at(4), HIGH, at(3), SELF, at(2));
-        GcdBully member = afterAnUnansweredProbe(four);
+        GcdBully member = afterAnUnansweredProbe(FOUR);
         context.take();
 
-        member.onMessage(CALLER, announcedWithoutName(four));
+        member.onMessage(CALLER, announcedWithoutName(FOUR));
 
         assertEquals(ImmutableList.of(new AcceptedLeader(MIDDLE)), noted());
     }
 
     @Test
     void followsALeaderWithoutProbesAgainWhenItAnswersTheElection() {
-        ImmutableMap<ProcessId, Address> four = ImmutableMap.of(LOW, at(1), MIDDLE, at(4), HIGH, at(3), SELF, at(2));
-        GcdBully member = afterAnUnansweredProbe(four);
+        GcdBully member = afterAnUnansweredProbe(FOUR);
         member.onMessage(at(3), new Ok(Optional.empty(), ImmutableMap.of(), Optional.empty()));
         context.take();
 
-        member.onMessage(CALLER, announcedWithoutName(four));
+        member.onMessage(CALLER, announcedWithoutName(FOUR));
+
+        assertEquals(ImmutableList.of(new AcceptedLeader(HIGH)), noted());
+    }
+
+    /** The highest member has ended, and the winner announces itself with the GCD's whole list. */
+    private GcdBully followerOfMiddle(boolean isRefusalFirst) {
+        GcdBully member = started(IdOrder.LARGEST);
+        member.onMessage(GCD, new Members(FOUR));
+        context.take();
+        if (isRefusalFirst) {
+            member.onDisconnect(at(3), DisconnectReason.REFUSED);
+        }
+        member.onMessage(at(4), new Ok(Optional.empty(), FOUR, Optional.empty()));
+        if (!isRefusalFirst) {
+            member.onDisconnect(at(3), DisconnectReason.REFUSED);
+        }
+        member.onMessage(CALLER, announcedWithoutName(FOUR));
+        member.onDisconnect(at(3), DisconnectReason.REFUSED);
+        return member;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void neverFollowsAMemberThatRefusesConnections(boolean isRefusalFirst) {
+        GcdBully member = followerOfMiddle(isRefusalFirst);
+
+        member.onMessage(CALLER, announcedWithoutName(FOUR));
+        member.onDisconnect(at(3), DisconnectReason.REFUSED);
+        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
+        member.onTimer(context.runOut(Timer.NEXT_PROBE));
+
+        assertEquals(ImmutableList.of(new AcceptedLeader(MIDDLE)), noted());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"answers", "closes", "stays silent"})
+    void followsAMemberThatReturnsAtTheSamePort(String reaction) {
+        GcdBully member = followerOfMiddle(true);
+        context.take();
+
+        member.onMessage(CALLER, announcedWithoutName(FOUR));
+        assertEquals(ImmutableList.of(new Sent(at(3), new Probe())), sent());
+        switch (reaction) {
+            case "answers" -> member.onMessage(at(3), new ProbeAnswer());
+            case "closes" -> member.onDisconnect(at(3), DisconnectReason.CLOSED);
+            default -> {
+                member.onTimer(context.runOut(Timer.GRACE_PERIOD));
+                member.onTimer(context.runOut(Timer.NEXT_PROBE));
+            }
+        }
+
+        assertEquals(ImmutableList.of(new AcceptedLeader(HIGH)), noted());
+    }
+
+    @Test
+    void handsOverToTheOnlyHigherMemberWhenItReturns() {
+        GcdBully member = joined();
+        member.onDisconnect(at(3), DisconnectReason.REFUSED);
+        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
+        member.onMessage(CALLER, announcedWithoutName(GROUP));
+        context.take();
+
+        member.onMessage(at(3), new Ok(Optional.empty(), GROUP, Optional.empty()));
 
         assertEquals(ImmutableList.of(new AcceptedLeader(HIGH)), noted());
     }
