@@ -32,6 +32,7 @@ public final class Lab {
                 .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .revision(2, JSON_CORRECTION)
                 .revision(3, PORT_CORRECTION)
+                .revision(4, "a peer is not left waiting after an UPDATE, or for votes that never come")
                 .transport(config -> self -> new LabCodec(config.dialect(), self, config.lowersDegrees()))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .server()

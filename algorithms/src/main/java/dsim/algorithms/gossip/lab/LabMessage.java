@@ -178,7 +178,7 @@ public sealed interface LabMessage extends Bookkeeping {
 
     record DeathVote(Form form, String request, Address peer, Address sender) implements LabMessage {}
 
-    /** A text that needs no reaction. */
+    /** A peer states its degree, and waits for an answer or the end of the connection. The seed has already counted each link. */
     record Notice(Form form, String text) implements LabMessage {}
 
     /** A text that is no message in any dialect. */

@@ -18,6 +18,7 @@ import dsim.algorithms.gossip.lab.LabMessage.Register;
 import dsim.algorithms.gossip.lab.LabMessage.SeedHello;
 import dsim.algorithms.gossip.lab.LabSeed.Timer;
 import dsim.testkit.RecordingContext;
+import dsim.testkit.RecordingContext.Effect.Closed;
 import dsim.testkit.RecordingContext.Effect.Sent;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,8 @@ class LabSeedTest {
                     new LabSeed.Config(
                             Dialect.HANDOUT,
                             Optional.of(ImmutableList.of(LOWER, at(5002), SELF, HIGHER.get(0), HIGHER.get(1))),
-                            false),
+                            false,
+                            true),
                     ImmutableMap.of("seed", ImmutableList.of(SELF)),
                     ImmutableMap.of()),
             context);
@@ -116,5 +118,28 @@ class LabSeedTest {
 
         assertEquals(ImmutableList.of(), afterOne);
         assertEquals(HIGHER, receivers(ConfirmedDeath.class));
+    }
+
+    /** The published peer reads from the connection after its update, and has no timeout. */
+    @Test
+    void closesTheConnectionAfterAnUpdateOfADegree() {
+        context.take();
+        Form form = new Form(Dialect.DEGREES, "");
+
+        seed.onMessage(
+                PEER,
+                Dialect.DEGREES.texts().read(form, "UPDATE:127.0.0.1:6001:1").orElseThrow());
+
+        assertEquals(List.of(new Closed(PEER)), context.take());
+    }
+
+    @Test
+    void closesTheConnectionOfAPeerThatGetsTooFewVotes() {
+        seed.onMessage(PEER, new Register(FORM, PEER));
+        context.take();
+
+        seed.onTimer(context.runOut(Timer.VOTES_OVERDUE));
+
+        assertEquals(List.of(new Closed(PEER)), context.take());
     }
 }

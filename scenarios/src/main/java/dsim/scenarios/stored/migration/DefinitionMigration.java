@@ -35,6 +35,7 @@ public final class DefinitionMigration {
             new EarlierBehaviour("berkeley-slave", 2, "connect-first: false"),
             new EarlierBehaviour("chord", 6, "recover: false"),
             new EarlierBehaviour("cristian", 5, "connect-first: false"),
+            new EarlierBehaviour("gossip-lab-seed", 4, "hang-up: false"),
             new EarlierBehaviour("torrent-client", 2, "redial: false"));
 
     /** The revision of each election in which any difference between the starts made a node late. Before it, no node was late. */
