@@ -11,6 +11,7 @@ import dsim.algorithms.clocks.ClockObservation.MasterDisconnected;
 import dsim.algorithms.clocks.ClockObservation.MasterLost;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
 import dsim.algorithms.clocks.ClockObservation.OffsetSeen;
+import dsim.algorithms.clocks.ClockObservation.ServerChanged;
 import dsim.algorithms.clocks.ClockObservation.Suspicion;
 import dsim.algorithms.clocks.ClockObservation.TurnedAway;
 import dsim.trace.TraceEvent;
@@ -41,6 +42,9 @@ final class ClockNarration {
                     (node, discarded) ->
                             node + " discards the clock of " + discarded.from().name() + ": " + discarded.reason())
             .on(NoEstimate.class, (node, none) -> node + " has no estimate: " + none.reason())
+            .on(
+                    ServerChanged.class,
+                    (node, change) -> node + " gets no time from " + change.failed() + ", and asks " + change.next())
             .on(TurnedAway.class, (node, away) -> node + " stops asking: " + away.reason())
             .on(OffsetSeen.class, (node, seen) -> sees(node, seen.node(), seen.offset()))
             .on(

@@ -86,6 +86,9 @@ public sealed interface ClockObservation extends Observation {
     /** A server has told a client to stop asking, and the client obeys. */
     record TurnedAway(Address server, String reason) implements ClockObservation {}
 
+    /** A member of a pool has given no time, so the client asks the next member. */
+    record ServerChanged(Address failed, Address next) implements ClockObservation {}
+
     /** A node begins to poll the others. */
     record BecameMaster() implements ClockObservation {}
 

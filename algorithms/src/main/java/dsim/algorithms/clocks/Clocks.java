@@ -89,6 +89,9 @@ public final class Clocks implements AlgorithmProvider {
                         "Compares the clock of this machine with that of a time server",
                         mode -> mode.options(LiveClock.ClientOptions.class)
                                 .scenario(LiveClock.ClientOptions::client)
+                                .everyAddress(
+                                        "pool",
+                                        config -> config.format().isNtp() ? config.addresses() : ImmutableList.of())
                                 .dialectPort("ntp", Ntp.PORT)
                                 .observer(request -> LiveClock.ofClient(request.config())))
                 .build();

@@ -60,7 +60,8 @@ class CristianErrorTest {
                         Adjustment.NONE,
                         format,
                         CristianClient.Config.Bug.NONE,
-                        true),
+                        true,
+                        Optional.empty()),
                 ImmutableMap.of("client", ImmutableList.of(CLIENT)),
                 ImmutableMap.of());
         LongSummaryStatistics errors = new LongSummaryStatistics();

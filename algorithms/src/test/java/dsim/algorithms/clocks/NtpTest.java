@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.GroupContext;
@@ -115,7 +116,7 @@ class NtpTest {
         assertThrows(MalformedMessageException.class, () -> read(flags + "00".repeat(furtherBytes)));
     }
 
-    private CristianClient startedClient() {
+    private CristianClient startedClient(Address... pool) {
         CristianClient.Config config = new CristianClient.Config(
                 SERVER,
                 4,
@@ -127,7 +128,8 @@ class NtpTest {
                 Adjustment.STEP,
                 new TimeFormat(TimeFormat.Dialect.NTP, new Zone(ZoneOffset.UTC)),
                 CristianClient.Config.Bug.NONE,
-                true);
+                true,
+                Optional.of(ImmutableList.copyOf(pool)));
         CristianClient client =
                 new CristianClient(new GroupContext<>("client", config, ImmutableMap.of(), ImmutableMap.of()), context);
         client.onStart();
@@ -167,7 +169,7 @@ class NtpTest {
     @ParameterizedTest
     @CsvSource({"INIT, true", "RATE, false", "DENY, false", "RSTR, false"})
     void stopsAskingOnlyAfterAKissOfDeath(NoTime.Reason reason, boolean asksAgain) {
-        CristianClient client = startedClient();
+        CristianClient client = startedClient(SERVER, member(2));
 
         client.onMessage(SERVER, new NoTime(sentAttempt(), reason));
 
@@ -177,5 +179,48 @@ class NtpTest {
                         ? Set.of(CristianClient.Timer.SAMPLE, CristianClient.Timer.ASK)
                         : Set.of(CristianClient.Timer.SAMPLE),
                 context.timers().keySet());
+    }
+
+    private static Address member(int number) {
+        return Address.of("member" + number, 123);
+    }
+
+    @Test
+    void passesOverSilentAndUnsynchronizedMembersOfAPool() {
+        CristianClient client = startedClient(member(1), member(2), member(3), member(4));
+        assertEquals(member(1), context.take(Sent.class).get(0).to());
+
+        Sent second = afterATimeout(client);
+        client.onMessage(second.to(), new NoTime(((TimeRequest) second.message()).attempt(), NoTime.Reason.INIT));
+        Sent third = afterThePause(client);
+        client.onMessage(third.to(), new TimeReply(((TimeRequest) third.message()).attempt(), Instant.EPOCH));
+        Sent fourth = afterThePause(client);
+
+        assertEquals(List.of(member(2), member(3), member(3)), List.of(second.to(), third.to(), fourth.to()));
+    }
+
+    @Test
+    void asksEachMemberOfALargeSilentPoolOnce() {
+        CristianClient client = startedClient(member(1), member(2), member(3), member(4), member(5));
+        context.take();
+
+        for (int number = 2; number <= 5; number++) {
+            assertEquals(member(number), afterATimeout(client).to());
+        }
+        client.onTimer(context.runOut(CristianClient.Timer.ANSWER_TIMEOUT));
+
+        assertEquals(
+                Set.of(CristianClient.Timer.SAMPLE, CristianClient.Timer.SYNCHRONIZE),
+                context.timers().keySet());
+    }
+
+    private Sent afterATimeout(CristianClient client) {
+        client.onTimer(context.runOut(CristianClient.Timer.ANSWER_TIMEOUT));
+        return context.take(Sent.class).get(0);
+    }
+
+    private Sent afterThePause(CristianClient client) {
+        client.onTimer(context.runOut(CristianClient.Timer.ASK));
+        return context.take(Sent.class).get(0);
     }
 }
