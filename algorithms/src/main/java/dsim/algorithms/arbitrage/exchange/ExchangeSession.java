@@ -58,7 +58,7 @@ public final class ExchangeSession<T> {
     private static final Duration BACK_OFF_MIN = Duration.ofSeconds(1);
 
     /** The back-off begins anew only after a connection has lasted this long. Kraken bans 150 attempts in ten minutes. */
-    private static final Duration BACK_OFF_MAX = Duration.ofSeconds(30);
+    static final Duration BACK_OFF_MAX = Duration.ofSeconds(30);
 
     /** The state that ends with a connection. */
     private static final class Line {

@@ -21,7 +21,7 @@ public sealed interface Outage {
         return Duration.ZERO;
     }
 
-    /** Whether another attempt may well succeed at once. */
+    /** Whether another attempt may well succeed soon. */
     default boolean isTransient() {
         return false;
     }
@@ -64,7 +64,11 @@ public sealed interface Outage {
 
         @Override
         public boolean isTransient() {
-            return reason == DisconnectReason.CLOSED || reason == DisconnectReason.RESET;
+            boolean isServerError = cause.filter(it -> it.kind() == DisconnectCause.Kind.SERVER_ERROR)
+                    .isPresent();
+            return reason == DisconnectReason.CLOSED
+                    || reason == DisconnectReason.RESET
+                    || (isServerError && pause().compareTo(ExchangeSession.BACK_OFF_MAX) <= 0);
         }
     }
 
