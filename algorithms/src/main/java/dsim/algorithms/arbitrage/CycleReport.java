@@ -111,7 +111,7 @@ final class CycleReport implements ReportObserver {
                             ? Answer.of()
                             : Answer.of(gain(ranked) + Trades.onOffer(cycle)).showing(trades));
         } else if (config.hasFee() && used.contains(firstDetector) && !delays.hasCycles()) {
-            sections.addAll(nearestMiss.sections());
+            sections.addAll(nearestMiss.sections(delays.ofPrices().isEmpty()));
         }
         sections.addAll(marketSections());
         sections.addAll(caveats.sections(found));
@@ -134,10 +134,30 @@ final class CycleReport implements ReportObserver {
                     "",
                     new Facts.Fact("fee", "", Value.of(config.chargedFee().share(), 6))));
         }
+        sections.add(Answer.of(lowerFees(), latePrices()));
         sections.addAll(delays.sections());
         nearestMiss.chart().ifPresent(sections::add);
         reception.map(Reception::sections).ifPresent(sections::addAll);
         return sections.build();
+    }
+
+    /** The user's own fee needs no caveat. */
+    private String lowerFees() {
+        long pairs = reception.map(Reception::pairsWithLowerFee).orElse(0L);
+        return pairs == 0 || config.fee().isPresent()
+                ? ""
+                : "The real fee is lower for " + Numbers.counted(pairs, "pair")
+                        + " among stablecoins and national currencies, so a cycle with such a pair does better than dsim assumes.";
+    }
+
+    private String latePrices() {
+        return delays.ofPrices()
+                .filter(any -> !delays.hasCycles())
+                .map(late -> "Prices arrived " + late + " late. "
+                        + (nearestMiss.isDueToFee()
+                                ? "To see what that costs, add --fee 0%."
+                                : "That costs nothing while no cycle pays."))
+                .orElse("");
     }
 
     /** Says how many detectors find a cycle, unless the table shows that. */

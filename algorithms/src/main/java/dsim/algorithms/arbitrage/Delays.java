@@ -3,6 +3,7 @@ package dsim.algorithms.arbitrage;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
@@ -23,6 +24,7 @@ import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -44,10 +46,20 @@ final class Delays implements ReportObserver {
         MISSED
     }
 
+    /**
+     * One chance to profit, as one detector has seen it.
+     *
+     * @param dueNanos when the detector would have reported the cycle on a perfect line. That is after the cycle's beginning if the detector
+     *     holds the cycle back while another cycle with the same wrong price lasts.
+     */
     private record Sighting(
-            Address detector, MarketHistory.Window window, Optional<Long> seenNanos, boolean isUnderWay) {
+            Address detector,
+            MarketHistory.Window window,
+            long dueNanos,
+            Optional<Long> seenNanos,
+            boolean isUnderWay) {
         Optional<Long> delayNanos() {
-            return seenNanos.map(seen -> seen - window.fromNanos());
+            return seenNanos.map(seen -> seen - dueNanos);
         }
 
         Outcome outcome() {
@@ -116,11 +128,19 @@ final class Delays implements ReportObserver {
     private List<Sighting> sightings() {
         List<Sighting> all = new ArrayList<>();
         views.forEach((detector, view) -> {
-            Map<MarketHistory.Window, Optional<Long>> seen = new LinkedHashMap<>();
-            view.finds.forEach((find, nanos) -> seen.putIfAbsent(view.market.windowOf(find), Optional.of(nanos)));
-            view.market.finds().forEach(find -> seen.putIfAbsent(view.market.windowOf(find), Optional.empty()));
-            seen.forEach((window, nanos) -> all.add(new Sighting(
-                    detector, window, nanos, !view.isCutOff && window.fromNanos() > view.market.nanosOf(view.row))));
+            Map<MarketHistory.Window, Long> due = new LinkedHashMap<>();
+            Map<MarketHistory.Window, Long> seen = new HashMap<>();
+            for (MarketHistory.Find find : Iterables.concat(view.finds.keySet(), view.market.finds())) {
+                MarketHistory.Window window = view.market.windowOf(find);
+                due.merge(window, view.market.nanosOf(find.row()), Math::min);
+                seen.computeIfAbsent(window, any -> view.finds.get(find));
+            }
+            due.forEach((window, nanos) -> all.add(new Sighting(
+                    detector,
+                    window,
+                    nanos,
+                    Optional.ofNullable(seen.get(window)),
+                    !view.isCutOff && nanos > view.market.nanosOf(view.row))));
         });
         all.sort(Comparator.comparingLong(each -> each.window().fromNanos()));
         return all;
@@ -140,9 +160,14 @@ final class Delays implements ReportObserver {
                 all.stream().filter(each -> each.outcome() == Outcome.IN_TIME).count(), all.size());
     }
 
-    /** The time from the beginning of a cycle to its report. */
+    /** How much later cycles were reported than on a perfect line. */
     Measurement delay() {
         return PlantedTruth.longest(delaysOf(sightings()));
+    }
+
+    /** How late the prices of a simulated exchange arrived, such as {@code 150 ms}; empty if none has. */
+    Optional<String> ofPrices() {
+        return priceAgeNanos.getCount() == 0 ? Optional.empty() : Optional.of(range(priceAgeNanos));
     }
 
     /** Whether any cycle has paid on a simulated exchange. */
@@ -154,10 +179,7 @@ final class Delays implements ReportObserver {
     public ImmutableList<Section> sections() {
         List<Sighting> all = sightings();
         if (all.isEmpty()) {
-            return priceAgeNanos.getCount() == 0
-                    ? ImmutableList.of()
-                    : ImmutableList.of(Answer.of("Prices arrived " + range(priceAgeNanos)
-                            + " late. That costs nothing while no cycle pays."));
+            return ImmutableList.of();
         }
         LongSummaryStatistics delays = delaysOf(all);
         long unreceived = all.stream().filter(Sighting::isUnderWay).count();
@@ -170,7 +192,7 @@ final class Delays implements ReportObserver {
                         ? ""
                         : "The run ended before the prices of " + Numbers.counted(unreceived, "missed chance")
                                 + " had arrived. To wait for them, set a later end with --until.",
-                delays.getCount() == 0 ? "" : "A cycle was seen " + range(delays) + " after it began.",
+                delays.getCount() == 0 ? "" : "The line delayed the reports by " + range(delays) + ".",
                 all.size() > SHOWN_MAX ? "Add --details to see all cycles." : "");
         return ImmutableList.of(table(all), answer.showing(table(all.subList(0, Math.min(all.size(), SHOWN_MAX)))));
     }

@@ -21,6 +21,7 @@ final class LiveExchange implements AdvisingObserver {
     private final ArbitrageConfig config;
     private final LiveDetector opportunities;
     private final FirstContact contact;
+    private final NearestMiss nearestMiss;
     private Optional<Cycle> triangle = Optional.empty();
     private long triangleNanos;
     private long countedSinceNanos;
@@ -35,6 +36,7 @@ final class LiveExchange implements AdvisingObserver {
         }
         opportunities = new LiveDetector(request);
         contact = new FirstContact(config.market());
+        nearestMiss = new NearestMiss(config.chargedFee());
     }
 
     @Override
@@ -49,6 +51,7 @@ final class LiveExchange implements AdvisingObserver {
     public void on(TraceEvent event) {
         opportunities.on(event);
         contact.on(event);
+        nearestMiss.on(event);
         long now = event.timeNanos();
         if (event.subject() instanceof Prices prices) {
             updates += prices.tickers().size();
@@ -83,6 +86,11 @@ final class LiveExchange implements AdvisingObserver {
     @Override
     public Optional<String> failure() {
         return contact.failure();
+    }
+
+    @Override
+    public ImmutableList<String> experiment() {
+        return nearestMiss.isDueToFee() ? ImmutableList.of("--latency", "150ms", "--fee", "0%") : ImmutableList.of();
     }
 
     @Override

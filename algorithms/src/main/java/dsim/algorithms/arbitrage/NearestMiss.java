@@ -59,26 +59,34 @@ final class NearestMiss implements TraceSink {
         intervalSeconds *= 2;
     }
 
-    /** The answer for a run that has had prices, but no profitable cycle. */
-    ImmutableList<Section> sections() {
+    /** Whether the best triangle pays before its fees, but not after them. */
+    boolean isDueToFee() {
+        return bestProfit > 0 && best.orElseThrow().profit() <= 0;
+    }
+
+    /**
+     * The answer for a run that has had prices, but no profitable cycle.
+     *
+     * @param showsTrades whether even the short answer lists the exchanges of the nearest miss
+     */
+    ImmutableList<Section> sections(boolean showsTrades) {
         if (best.isEmpty()) {
             return ImmutableList.of(Answer.of("The prices formed no triangle, so there is no nearest miss to show."));
         }
         Cycle cycle = best.get();
         Table trades = Trades.of("nearestMissExchanges", "The nearest miss, exchange by exchange", cycle);
         boolean canPay = bestProfit > 0;
+        Answer answer = Answer.of(
+                cycle.isExact() ? "That is normal: traders remove such gains within moments." : "",
+                "The nearest miss among the triangles is " + cycle.route() + ": "
+                        + Trades.result(cycle.beforeFees()) + " before fees, and "
+                        + Trades.result(cycle) + " after them. "
+                        + (canPay
+                                ? "It would pay at a fee below " + Numbers.percent(cycle.breakEvenFee()) + "."
+                                : "It would not pay even without a fee.")
+                        + Trades.onOffer(cycle));
         return ImmutableList.of(
-                Answer.of(
-                                cycle.isExact() ? "That is normal: traders remove such gains within moments." : "",
-                                "The nearest miss among the triangles is " + cycle.route() + ": "
-                                        + Trades.result(cycle.beforeFees()) + " before fees, and "
-                                        + Trades.result(cycle) + " after them. "
-                                        + (canPay
-                                                ? "It would pay at a fee below " + Numbers.percent(cycle.breakEvenFee())
-                                                        + "."
-                                                : "It would not pay even without a fee.")
-                                        + Trades.onOffer(cycle))
-                        .showing(trades, chart().orElseThrow()),
+                (showsTrades ? answer.showing(trades) : answer).showing(chart().orElseThrow()),
                 Facts.of(
                         "nearestMiss",
                         "The nearest miss",

@@ -165,4 +165,56 @@ class ExchangeLessonTest {
                         .getArray("opportunities")
                         .size());
     }
+
+    private JsonObject runOnKraken(String fee, String... rows) throws Exception {
+        Files.writeString(
+                directory.resolve("m.yaml"), """
+                stop: {at: 12s}
+                network: {latency: 1ms}
+                nodes:
+                  market: {run: currency-exchange, params: {script: "ROWS"}}
+                  detector: {run: arbitrage, params: {feed: market, exchange: kraken, fee: FEE}}
+                expect: [{always: no-false-loops}]
+                measure: [arbitrage.delay]
+                """.replace("FEE", fee).replace("ROWS", String.join("\\n", rows)));
+        return json("run m.yaml");
+    }
+
+    /** The bid at 2 s makes two cycles pay. The detector reports the second one only when the first has ended, at 7 s. */
+    @Test
+    void doesNotChargeTheLineForACycleThatWasHeldBack() throws Exception {
+        JsonObject report = runOnKraken(
+                "0.1%",
+                "0, EUR/USD, 1.25, 1.2501",
+                "0, BTC/USD, 50000, 50010",
+                "0, BTC/EUR, 40000, 40010",
+                "0, ETH/USD, 2500, 2501",
+                "0, ETH/EUR, 2000, 2004",
+                "0, ETH/BTC, 0.05, 0.0501",
+                "2, ETH/BTC, 0.0503, 0.0504",
+                "7, ETH/USD, 2500, 2530");
+
+        assertEquals(List.of("2000000000", "2000000000"), column(report, "began"));
+        assertEquals(List.of("1000000", "1000000"), column(report, "delay"));
+        assertEquals(
+                0.001, report.getObject("metrics").getObject("arbitrage.delay").getDouble("max"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"usual, 1.01, true", "usual, 1.2, false", "usual, 0.9, false", "0%, 0.9, false"})
+    void offersToDropTheFeeIfOnlyTheFeeHidesTheCycles(String fee, double bid, boolean isOffered) throws Exception {
+        JsonObject report =
+                runOnKraken(fee, "0, BTC/USD, 1, 1.001", "0, ETH/USD, 1, 1.001", "0, ETH/BTC, " + bid + ", 2");
+
+        assertEquals(isOffered, report.get("answer").toString().contains("--fee"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"usual, USDC, true", "usual, EUR, true", "usual, ETH, false", "0.2%, USDC, false"})
+    void namesKrakensLowerFeeWhereItApplies(String fee, String third, boolean isNamed) throws Exception {
+        JsonObject report =
+                runOnKraken(fee, "0, BTC/USD, 1, 2", "0, " + third + "/USD, 1, 2", "0, BTC/" + third + ", 1, 2");
+
+        assertEquals(isNamed, report.get("answer").toString().contains("stablecoins"));
+    }
 }

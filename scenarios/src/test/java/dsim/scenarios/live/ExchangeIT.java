@@ -280,6 +280,19 @@ class ExchangeIT {
     }
 
     @Test
+    void triesAgainAfterAServerError() throws Exception {
+        try (Running run = kraken("--fee 2%")) {
+            server.accept().respond("503 Busy");
+            publishCycle();
+
+            JsonObject report = finish(run, "BestTriangle", 0);
+
+            assertEquals(3, report.getObject("market").getInt("pairs"));
+            assertTrue(report.get("next").toString().contains("run x.rec --latency 150ms --fee 0%"));
+        }
+    }
+
+    @Test
     void namesTheUsualPath() throws Exception {
         try (Running run = start("localhost", "--exchange binance")) {
             server.accept().respond("404 No");

@@ -2,6 +2,8 @@ package dsim.algorithms.arbitrage.exchange;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.algorithms.pricefeed.Pair;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -9,6 +11,10 @@ import java.util.stream.Collectors;
 public enum Exchange {
     KRAKEN("Kraken", "wss://ws.kraken.com/v2", 0.008),
     BINANCE("Binance", "wss://data-stream.binance.vision/stream", 0.001);
+
+    /** Well-known national currencies and stablecoins. */
+    private static final ImmutableSet<String> STABLE =
+            ImmutableSet.of("USD", "EUR", "GBP", "CHF", "CAD", "AUD", "JPY", "USDT", "USDC", "DAI", "PYUSD");
 
     private final String title;
     private final String url;
@@ -39,6 +45,13 @@ public enum Exchange {
     /** The share of each trade that a new account pays. */
     public double takerFee() {
         return takerFee;
+    }
+
+    /** Whether a pair really costs less than the {@link #takerFee} that dsim charges. */
+    boolean hasLowerFee(Pair pair) {
+        return this == KRAKEN
+                && STABLE.contains(pair.base().toString())
+                && STABLE.contains(pair.in().toString());
     }
 
     /**

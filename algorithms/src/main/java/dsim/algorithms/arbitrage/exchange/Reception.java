@@ -119,6 +119,13 @@ public final class Reception implements TraceSink {
         return Numbers.counted(updates, "update") + " of " + Numbers.counted(priced.size(), "pair");
     }
 
+    /** The number of priced pairs for which the exchange charges less than its usual fee. */
+    public long pairsWithLowerFee() {
+        return priced.stream()
+                .filter(config.exchange().orElseThrow()::hasLowerFee)
+                .count();
+    }
+
     public ImmutableList<Section> sections() {
         List<Gap> listed =
                 Stream.concat(endedGaps.stream(), gapUntilNow().stream()).toList();
