@@ -16,6 +16,7 @@ import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.client.Failure;
 import dsim.algorithms.bitcoin.peer.BitcoinPeer;
 import dsim.algorithms.bitcoin.peer.NodeProfile;
+import dsim.algorithms.bitcoin.peer.PeerConfig;
 import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.wire.BitcoinWire;
 import dsim.codec.Deadlines;
@@ -97,9 +98,12 @@ class BitcoinLiveIT {
     }
 
     private static Address peer(LiveHost host, NodeProfile family, ServedBlocks chain, int height) throws Exception {
-        Address address = host.listen("p", ANY_PORT, new BitcoinWire(chain.network()), DEADLINES);
-        host.assign(
-                "p", BitcoinPeer.factory(BitcoinWorld.node(family, chain, height), ImmutableList.of()), Duration.ZERO);
+        return peer(host, BitcoinWorld.node(family, chain, height));
+    }
+
+    private static Address peer(LiveHost host, PeerConfig config) throws Exception {
+        Address address = host.listen("p", ANY_PORT, WIRE, DEADLINES);
+        host.assign("p", BitcoinPeer.factory(config, ImmutableList.of()), Duration.ZERO);
         return address;
     }
 
@@ -112,13 +116,13 @@ class BitcoinLiveIT {
     void fetchesABlockFromEachImplementation(NodeProfile family) throws Exception {
         List<Observation> facts = new ArrayList<>();
         try (LiveHost host = host(facts)) {
-            Address peer = peer(host, family, ServedBlocks.MAIN, 4312);
+            Address peer = peer(host, BitcoinWorld.oldNode(family, 4312));
 
-            run(host, facts, client(BitcoinNetwork.MAIN, LONG, HEADERS_WITHIN, 2812, peer));
+            run(host, facts, client(BitcoinNetwork.REGTEST, LONG, HEADERS_WITHIN, 151, peer));
         }
 
         Fetched fetched = of(Fetched.class, facts).get(0);
-        assertEquals(RealBlocks.main(2812), fetched.block());
+        assertEquals(RealBlocks.regtest(151), fetched.block());
         assertEquals(fetched.wanted(), fetched.spent().size());
     }
 
@@ -327,7 +331,7 @@ class BitcoinLiveIT {
         List<Observation> facts = new ArrayList<>();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 LiveHost host = host(facts)) {
-            Address good = peer(host, NodeProfile.CORE, ServedBlocks.MAIN, 1900);
+            Address good = peer(host, NodeProfile.CORE, ServedBlocks.REGTEST_EXTENDED, 1900);
             Address slow = listen(server, (in, out) -> {
                 try (Socket onward = new Socket("127.0.0.1", good.port())) {
                     Thread there = new Thread(() -> pass(in, onward));
@@ -346,11 +350,11 @@ class BitcoinLiveIT {
                 }
             });
 
-            run(host, facts, client(BitcoinNetwork.MAIN, Duration.ofSeconds(5), 1800, slow));
+            run(host, facts, client(BitcoinNetwork.REGTEST, Duration.ofSeconds(5), 1800, slow));
         }
 
         assertTrue(of(ClientObservation.FellBackToGetBlocks.class, facts).isEmpty());
-        assertEquals(RealBlocks.main(1800), of(Fetched.class, facts).get(0).block());
+        assertEquals(RealBlocks.regtest(1800), of(Fetched.class, facts).get(0).block());
     }
 
     private static void pass(InputStream in, Socket to) {

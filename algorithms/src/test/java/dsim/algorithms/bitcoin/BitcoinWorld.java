@@ -66,6 +66,22 @@ public final class BitcoinWorld {
                 family, chain, OptionalInt.of(height), Optional.empty(), 0, true, false, false, false, false);
     }
 
+    /** A node of the long regtest chain. It treats {@code getheaders} as its family does on an old chain of the main network. */
+    public static PeerConfig oldNode(NodeProfile family, int height) {
+        boolean silentHeaders = family == NodeProfile.BTCD;
+        return new PeerConfig(
+                family,
+                ServedBlocks.REGTEST_EXTENDED,
+                OptionalInt.of(height),
+                Optional.empty(),
+                0,
+                true,
+                silentHeaders,
+                false,
+                false,
+                false);
+    }
+
     /** A client with the defaults of its parameters. It submits nothing. */
     public static ClientConfig fetch(BitcoinNetwork network, ImmutableList<Address> peers, int height) {
         return new ClientConfig(

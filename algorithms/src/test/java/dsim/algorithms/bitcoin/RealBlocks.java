@@ -82,7 +82,12 @@ public final class RealBlocks {
         return chain(ServedBlocks.REGTEST);
     }
 
-    /** The same without witnesses. */
+    /** A block of the long regtest chain, for a test that needs just some chain. Only block 151 has payments. */
+    public static Block regtest(int height) {
+        return chain(ServedBlocks.REGTEST_EXTENDED).get(height);
+    }
+
+    /** The chain of 352 blocks without witnesses. */
     public static ImmutableList<Block> oldChain() {
         return chain(ServedBlocks.REGTEST_PRESEGWIT);
     }

@@ -16,6 +16,7 @@ import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.chain.TxOut;
+import dsim.algorithms.bitcoin.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.script.CoinbaseScript;
 import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.reports.print.PlainText;
@@ -38,6 +39,8 @@ import tools.jackson.databind.ObjectMapper;
 class BitcoinCommandTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final ImmutableList<Block> REGTEST = ServedBlocks.REGTEST.atLeastTo(351);
 
     @TempDir
     private Path directory;
@@ -100,7 +103,7 @@ class BitcoinCommandTest {
 
     @Test
     void reportsABlockWithOnlyACoinbase() {
-        String out = words(live("--offline shipped --height 1"));
+        String out = words(live("--offline shipped --network regtest --height 1"));
 
         assertTrue(out.contains("the coinbase is the only transaction; no signature covers it"), out);
         assertTrue(out.contains("the coinbase, the only transaction, has no signature"), out);
@@ -108,9 +111,9 @@ class BitcoinCommandTest {
 
     @Test
     void acceptsAnAddressOrAScript() {
-        JsonNode toAddress = json("--offline shipped --height 170 --tx 1 --output 1 --to"
-                + " bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4");
-        JsonNode toScript = json("--offline shipped --height 170 --to 51");
+        JsonNode toAddress = json("--offline shipped --network regtest --height 151 --tx 1 --output 1 --to"
+                + " bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080");
+        JsonNode toScript = json("--offline shipped --network regtest --height 151 --to 51");
 
         assertEquals(
                 "0014751e76e8199196d454941c45d1b3a323f1433bd6",
@@ -147,8 +150,12 @@ class BitcoinCommandTest {
     }
 
     @Test
-    void skipsMiningAtHighDifficulty() {
-        String out = words(live("--offline shipped --height 170 --mine"));
+    void skipsMiningAtHighDifficulty() throws IOException {
+        Files.write(
+                directory.resolve("genesis.bin"),
+                BitcoinNetwork.MAIN.genesis().toBytes().toByteArray());
+
+        String out = words(live("--offline genesis.bin --height 0 --mine"));
 
         assertTrue(
                 out.contains("4,295,032,833 hashes expected to redo the proof of work, more than --mine-max allows"),
@@ -157,25 +164,25 @@ class BitcoinCommandTest {
 
     @Test
     void readsHexadecimalBlocks() throws IOException {
-        Block block = MainNetwork.blocks().get(170);
-        Files.writeString(directory.resolve("170.hex"), block.toBytes().toHex() + "\n");
-        Files.write(directory.resolve("170.bin"), block.toBytes().toByteArray());
+        Block block = REGTEST.get(151);
+        Files.writeString(directory.resolve("151.hex"), block.toBytes().toHex() + "\n");
+        Files.write(directory.resolve("151.bin"), block.toBytes().toByteArray());
 
-        Shell.Said hex = live("--offline 170.hex --height 170");
-        Shell.Said raw = live("--offline 170.bin --height 170");
+        Shell.Said hex = live("--offline 151.hex --network regtest --height 151");
+        Shell.Said raw = live("--offline 151.bin --network regtest --height 151");
 
         assertEquals(ExitCode.OK, hex.exitCode(), hex.err());
-        assertEquals(raw.out().replace("170.bin", "170.hex"), hex.out());
-        assertTrue(raw.out().contains("1 spends unknown outputs"), raw.out());
+        assertEquals(raw.out().replace("151.bin", "151.hex"), hex.out());
+        assertTrue(raw.out().contains("5 spend unknown outputs"), raw.out());
     }
 
     @Test
     void failsForAnInvalidBlock() throws IOException {
-        byte[] bytes = MainNetwork.blocks().get(170).toBytes().toByteArray();
-        bytes[100] ^= 1;
+        byte[] bytes = REGTEST.get(151).toBytes().toByteArray();
+        bytes[300] ^= 1;
         Files.write(directory.resolve("broken.bin"), bytes);
 
-        Shell.Said said = live("--offline broken.bin --height 170 --no-tamper");
+        Shell.Said said = live("--offline broken.bin --network regtest --height 151 --no-tamper");
 
         assertEquals(ExitCode.FAILED, said.exitCode());
         assertTrue(said.out().contains("nodes reject this block: bad-txnmrklroot"), said.out());
@@ -183,13 +190,13 @@ class BitcoinCommandTest {
 
     @Test
     void writesASelfContainedHtmlReport() throws IOException {
-        Shell.Said said = live("--offline shipped --height 2812 --html block.html");
-        String page = Files.readString(directory.resolve("block.html"));
+        Shell.Said said = live("--offline shipped --network regtest --height 151 --html block.html");
+        String page = Files.readString(directory.resolve("block.html")).replace("<wbr>", "");
 
         assertEquals(ExitCode.OK, said.exitCode(), said.err());
         assertTrue(page.startsWith("<!DOCTYPE html>"));
-        assertTrue(page.contains("ce14dba695b696678eb315f97bc0ffd1eb565ff92c9ed01af8a2f5d267cfc82c")
-                || page.contains("high-hash"));
+        assertTrue(page.contains("45e1177382588f8f3066c50edb27c0f0f8f5fee369a59ef256952f22b499bf93")
+                && page.contains("bad-txnmrklroot"));
     }
 
     @ParameterizedTest
@@ -198,20 +205,20 @@ class BitcoinCommandTest {
             quoteCharacter = '"',
             value = {
                 "--offline nofile | no such file: 'nofile'",
-                "--offline shipped | contains 4313 blocks: select one by --height N, --su-id ID or --index I",
-                "--offline shipped --height 5000 | no block is known to have height 5000, the highest one is 4312",
-                "--offline shipped --height -1 | --height -1: ",
-                "--offline shipped --index 4313 | no block at index 4313, the last index is 4312",
-                "--offline shipped --height 170 --index 3 | the block has height 3, not 170",
-                "--offline shipped --height 170 --tx 2 | there is no transaction 2: the block has 0 to 1",
-                "--offline shipped --height 170 --output 2 | there is no output 2: transaction 1 has 0 to 1",
-                "--offline shipped --height 170 --to 1Q2T | its checksum is wrong, check for missing characters",
-                "--offline shipped --height 170 --to mfWxJ45yp2SFn7UciZyNpvDKrzbhyfKrY8 | it is an address of test3",
+                "--offline shipped --network regtest | contains 352 blocks: select one by --height N, --su-id ID or --index I",
+                "--offline shipped --network regtest --height 10001 | no block is known to have height 10001, the highest one is 10000",
+                "--offline shipped --network regtest --height -1 | --height -1: ",
+                "--offline shipped --network regtest --index 10001 | no block at index 10001, the last index is 10000",
+                "--offline shipped --network regtest --height 151 --index 3 | the block has height 3, not 151",
+                "--offline shipped --network regtest --height 151 --tx 6 | there is no transaction 6: the block has 0 to 5",
+                "--offline shipped --network regtest --height 151 --output 2 | there is no output 2: transaction 1 has 0 to 1",
+                "--offline shipped --network regtest --height 151 --to 1Q2T | its checksum is wrong, check for missing characters",
+                "--offline shipped --network regtest --height 151 --to 1Q2TWHE3GMdB6BZKafqwxXtWAWgFt5Jvm3 | it is an address of main",
                 "--offline shipped --height 2 --network regtest --index 3 | the block has height 3, not 2",
                 "--offline shipped --height 2 --network mainnet | 'main' or 'test3' or 'test4' or 'signet' or"
                         + " 'regtest'",
-                "--offline shipped --height 2 --no-tamper --mine | --no-tamper excludes",
-                "--offline shipped --height 2 --submit | --submit requires a peer",
+                "--offline shipped --network regtest --height 2 --no-tamper --mine | --no-tamper excludes",
+                "--offline shipped --network regtest --height 2 --submit | --submit requires a peer",
             })
     void rejectsInvalidOptions(String options, String because) {
         Shell.Said said = live(options);
@@ -242,14 +249,14 @@ class BitcoinCommandTest {
 
     @Test
     void reportsWhereAFileIsTruncated() throws IOException {
-        byte[] bytes = MainNetwork.blocks().get(170).toBytes().toByteArray();
-        Files.write(directory.resolve("half.bin"), Arrays.copyOf(bytes, 300));
+        byte[] bytes = REGTEST.get(151).toBytes().toByteArray();
+        Files.write(directory.resolve("half.bin"), Arrays.copyOf(bytes, 600));
 
         Shell.Said said = live("--offline half.bin");
 
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertEquals(
-                "dsim: half.bin: a count of 72 at byte 256, but only 43 bytes are left; a block file of a current node"
+                "dsim: half.bin: a count of 106 at byte 518, but only 81 bytes are left; a block file of a current node"
                         + " can be read only with the file xor.dat beside it\n",
                 said.complaints());
     }
@@ -258,28 +265,28 @@ class BitcoinCommandTest {
     @Test
     void readsObfuscatedBlockFiles() throws IOException {
         byte[] key = {1, -2, 3, -4, 5, -6, 7, -8};
-        byte[] file = BlockFile.bytes(BitcoinNetwork.MAIN, MainNetwork.blocks());
+        byte[] file = BlockFile.bytes(BitcoinNetwork.REGTEST, REGTEST);
         for (int i = 0; i < file.length; i++) {
             file[i] ^= key[i % key.length];
         }
         Files.write(directory.resolve("blk00000.dat"), file);
 
-        Shell.Said without = live("--offline blk00000.dat --height 170");
+        Shell.Said without = live("--offline blk00000.dat --height 151");
         Files.write(directory.resolve("xor.dat"), key);
-        JsonNode report = json("--offline blk00000.dat --height 170");
+        JsonNode report = json("--offline blk00000.dat --height 151");
 
         assertEquals(ExitCode.USAGE, without.exitCode());
         assertTrue(without.complaints().contains("only with the file xor.dat beside it"), without.err());
         assertEquals(
-                "00000000d1145790a8694403d4063f323d499e655c83426834d4ce2f8dd4a2ee",
+                "45e1177382588f8f3066c50edb27c0f0f8f5fee369a59ef256952f22b499bf93",
                 report.get("block").get("hash").asString());
     }
 
     @Test
     void writesTheTamperedBlock() {
-        JsonNode report = json("--offline shipped --height 170 --write-block tampered.hex");
+        JsonNode report = json("--offline shipped --network regtest --height 4567 --write-block tampered.hex");
 
-        Shell.Said said = live("--offline tampered.hex --height 170 --no-tamper --json");
+        Shell.Said said = live("--offline tampered.hex --network regtest --height 4567 --no-tamper --json");
 
         assertEquals(ExitCode.FAILED, said.exitCode());
         assertEquals(
@@ -290,16 +297,17 @@ class BitcoinCommandTest {
     @Test
     void selectsTheBlockOfAStudentIdInAFile() {
         assertEquals(
-                170, json("--offline shipped --su-id 1230170").get("height").asInt());
+                170,
+                json("--offline shipped --network regtest --su-id 1230170")
+                        .get("height")
+                        .asInt());
     }
 
     @Test
     void reportsAnUnchangedPayee() {
-        String out = words(
-                live("--offline shipped --height 496 --to 1Q2TWHE3GMdB6BZKafqwxXtWAWgFt5Jvm3 --output 0" + " --tx 1"));
-        String same = words(live("--offline shipped --height 170 --to"
-                + " 4104ae1a62fe09c5f51b13905f07f06b99a2f7159b2225f374cd378d71302fa28414e7aab37397f554a7df5f142c21c1b7"
-                + "303b8a0626f1baded5c72a704f7e6cd84cac"));
+        String payee = "76a9142eb81e9694ecaa680ad73d2b5c7fc0054e353f1388ac";
+        String out = words(live("--offline shipped --network regtest --height 151 --output 1 --tx 1 --to " + payee));
+        String same = words(live("--offline shipped --network regtest --height 151 --to " + payee));
 
         assertTrue(out.contains("nodes reject the tampered block"), out);
         assertTrue(same.contains("the block is unchanged: the output already has this payee"), same);
@@ -307,7 +315,7 @@ class BitcoinCommandTest {
 
     @Test
     void printsTheChangeAndItsConsequencesFirst() {
-        String out = live("--offline shipped --height 170").out();
+        String out = live("--offline shipped --network regtest --height 151").out();
 
         assertTrue(out.indexOf("new hash") < out.indexOf("Why nodes reject it"), out);
         assertTrue(out.indexOf("Why nodes reject it") < out.indexOf("Original and tampered block"), out);

@@ -79,18 +79,18 @@ class LiveBitcoinIT {
     @ParameterizedTest
     @ValueSource(strings = {"core", "knots", "btcd", "bcoin"})
     void fetchesABlockFromEachImplementation(String family) throws Exception {
-        MainNetwork.blocks();
-        serving(ImmutableMap.of("family", family, "short-chain", "300"), node -> {
+        String isSilent = Boolean.toString(family.equals("btcd"));
+        serving(ImmutableMap.of("family", family, "network", "regtest", "silent-headers", isSilent), node -> {
             String headersWithin = family.equals("btcd") ? "3s" : Running.PATIENCE; // btcd never sends them
-            Shell.Said said = live("127.0.0.1:1," + node + " --su-id 1230170 --json", headersWithin);
+            Shell.Said said = live("127.0.0.1:1," + node + " --network regtest --su-id 1230151 --json", headersWithin);
 
             JsonNode report = json(said);
             assertEquals(ExitCode.OK, said.exitCode(), said.err());
             assertEquals(
-                    "00000000d1145790a8694403d4063f323d499e655c83426834d4ce2f8dd4a2ee",
+                    "45e1177382588f8f3066c50edb27c0f0f8f5fee369a59ef256952f22b499bf93",
                     report.get("block").get("hash").asString());
             assertEquals(
-                    "00000000c9ec538cab7f38ef9c67a95742f56ab07b0a37c5be6b02808dbfb4e0",
+                    "694d39ba84a1f4c5f7e1a9c549e7ba3d2bfb8751526a38f0adf2d0433ab5669f",
                     report.get("next-block").get("hash").asString());
             assertEquals(
                     "refused", report.get("failed-peers").get(0).get("failure").asString());

@@ -120,7 +120,7 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
     private final Map<Address, Session> sessions = new LinkedHashMap<>();
     private final Set<String> banned = new LinkedHashSet<>();
 
-    private BitcoinPeer(
+    BitcoinPeer(
             PeerConfig config,
             KnownChain chain,
             ImmutableList<Address> neighbours,

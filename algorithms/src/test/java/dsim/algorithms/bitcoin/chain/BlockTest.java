@@ -96,6 +96,9 @@ class BlockTest {
         assertEquals(
                 "00000000a9da635727dce622d78361b153ce3334e6a60d4377fad529abfc7863",
                 RealBlocks.main(4312).hash().toString());
+        assertEquals(
+                "f4184fc596403b9d638783cf57adfe4c75c605f6356fbc91338530e9831e9e16",
+                RealBlocks.main(170).transactions().get(1).txid().toString());
     }
 
     @Test
@@ -103,9 +106,6 @@ class BlockTest {
         assertEquals(
                 "7be72a79f12ea97957011b272b5d274ac73caa2df777723ae476cffc2bfc15ea",
                 RealBlocks.segwitChain().get(351).hash().toString());
-        assertEquals(
-                "f4184fc596403b9d638783cf57adfe4c75c605f6356fbc91338530e9831e9e16",
-                RealBlocks.main(170).transactions().get(1).txid().toString());
     }
 
     @Test
@@ -123,7 +123,7 @@ class BlockTest {
 
     @Test
     void canReplaceOneTransaction() {
-        Block block = RealBlocks.main(2812);
+        Block block = RealBlocks.regtest(151);
 
         Block changed = block.withTransaction(3, transaction -> transaction.withOutputs(ImmutableList.of()));
 
@@ -146,7 +146,7 @@ class BlockTest {
 
     @Test
     void isRefusedIfIncomplete() {
-        byte[] bytes = RealBlocks.main(170).toBytes().toByteArray();
+        byte[] bytes = RealBlocks.regtest(151).toBytes().toByteArray();
 
         for (int length = 0; length < bytes.length; length++) {
             byte[] broken = Arrays.copyOf(bytes, length);
@@ -176,7 +176,7 @@ class BlockTest {
 
     @Test
     void refusesCountsAboveTheAvailableBytes() {
-        byte[] header = RealBlocks.main(1).header().toByteArray();
+        byte[] header = RealBlocks.regtest(1).header().toByteArray();
         byte[] bytes = Arrays.copyOf(header, header.length + 9);
         Arrays.fill(bytes, header.length, bytes.length, (byte) 0xff);
 

@@ -15,7 +15,7 @@ class MerkleTreeTest {
 
     @Test
     void hasASingleLeafAsItsRoot() {
-        Hash256 leaf = RealBlocks.main(1).txids().get(0);
+        Hash256 leaf = RealBlocks.regtest(1).txids().get(0);
 
         MerkleTree tree = MerkleTree.of(ImmutableList.of(leaf));
 

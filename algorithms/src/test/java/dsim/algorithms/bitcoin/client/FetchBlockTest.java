@@ -45,44 +45,60 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client that fetches blocks. Hashes are those of the public chain. */
+/** A client that fetches blocks. */
 class FetchBlockTest {
 
     private static final Duration LONG = Duration.ofMinutes(2);
 
     private static ClientConfig wants(int height, String... peers) {
         return BitcoinWorld.fetch(
-                BitcoinNetwork.MAIN,
+                BitcoinNetwork.REGTEST,
                 ImmutableList.copyOf(peers).stream().map(BitcoinWorld::at).collect(ImmutableList.toImmutableList()),
                 height);
     }
 
-    /** Skips the test without the blocks, which scripted peers read during the run. */
     private static BitcoinWorld world() {
-        RealBlocks.chain(ServedBlocks.MAIN);
-        return new BitcoinWorld(BitcoinNetwork.MAIN, Seed.of(1));
+        return new BitcoinWorld(BitcoinNetwork.REGTEST, Seed.of(1));
     }
 
     @ParameterizedTest
     @EnumSource(NodeProfile.class)
     void fetchesTheBlockFromEachImplementation(NodeProfile family) {
-        BitcoinWorld world = world().peer("p", BitcoinWorld.node(family, ServedBlocks.MAIN, 4312))
+        BitcoinWorld world = world().peer("p", BitcoinWorld.oldNode(family, 4312))
                 .client("c", wants(2812, "p"))
+                .client("payments", wants(151, "p"))
                 .run(LONG);
 
         Fetched fetched = world.facts("c", Fetched.class).get(0);
-        assertEquals(RealBlocks.main(2812), fetched.block());
-        assertEquals(
-                Hash256.of("0000000049a63b4dda3a43450c19d085d6c28bfb4cbb2e0576815d7f31919c5d"),
-                fetched.block().hash());
-        assertEquals(RealBlocks.main(2813).header(), fetched.next().orElseThrow());
+        assertEquals(RealBlocks.regtest(2812), fetched.block());
+
+        assertEquals(RealBlocks.regtest(2813).header(), fetched.next().orElseThrow());
         assertEquals(family != NodeProfile.BTCD, fetched.isLinked());
         assertEquals(
                 family == NodeProfile.BTCD ? 1 : 0,
                 world.facts("c", FellBackToGetBlocks.class).size());
-        assertEquals(fetched.wanted(), fetched.spent().size());
-        assertEquals("", fetched.limit());
+        assertEquals(5, world.facts("payments", Fetched.class).get(0).spent().size());
+        assertEquals("", world.facts("payments", Fetched.class).get(0).limit());
         assertTrue(world.facts("c", PeerFailed.class).isEmpty());
+    }
+
+    /** The way to this block leads across the end of a difficulty period. Its hash is that of the public chain. */
+    @Test
+    void fetchesABlockOfTheMainNetwork() {
+        for (NodeProfile family : NodeProfile.values()) {
+            Fetched fetched = new BitcoinWorld(BitcoinNetwork.MAIN, Seed.of(1))
+                    .peer("p", BitcoinWorld.node(family, ServedBlocks.MAIN, 4312))
+                    .client("c", BitcoinWorld.fetch(BitcoinNetwork.MAIN, ImmutableList.of(BitcoinWorld.at("p")), 2812))
+                    .run(LONG)
+                    .facts("c", Fetched.class)
+                    .get(0);
+
+            assertEquals(
+                    Hash256.of("0000000049a63b4dda3a43450c19d085d6c28bfb4cbb2e0576815d7f31919c5d"),
+                    fetched.block().hash());
+            assertEquals(family != NodeProfile.BTCD, fetched.isLinked());
+            assertEquals(fetched.wanted(), fetched.spent().size());
+        }
     }
 
     /** Failures of a peer, and how they are reported. */
@@ -108,17 +124,17 @@ class FetchBlockTest {
                     return true;
                 }),
                 odd("has another magic", Failure.WRONG_NETWORK, (said, peer) -> {
-                    peer.sayBytes(Frames.frame(new BitcoinWire(BitcoinNetwork.REGTEST), "verack", ByteString.empty())
+                    peer.sayBytes(Frames.frame(new BitcoinWire(BitcoinNetwork.MAIN), "verack", ByteString.empty())
                             .toByteArray());
                     return true;
                 }),
                 odd("announces a giant", Failure.MALFORMED, (said, peer) -> {
-                    peer.sayBytes(ByteString.ofHex("f9beb4d9" + "76657273696f6e0000000000" + "ffffff7f" + "00000000")
+                    peer.sayBytes(ByteString.ofHex("fabfb5da" + "76657273696f6e0000000000" + "ffffff7f" + "00000000")
                             .toByteArray());
                     return true;
                 }),
                 odd("has a wrong checksum", Failure.CHECKSUM, (said, peer) -> {
-                    peer.sayBytes(ByteString.ofHex("f9beb4d9" + "76657261636b000000000000" + "00000000" + "5df6e0e3")
+                    peer.sayBytes(ByteString.ofHex("fabfb5da" + "76657261636b000000000000" + "00000000" + "5df6e0e3")
                             .toByteArray());
                     return true;
                 }),
@@ -163,15 +179,17 @@ class FetchBlockTest {
                 }),
                 odd("headers have no work", Failure.INVALID_CHAIN, (said, peer) -> {
                     if (said instanceof GetHeaders) {
-                        peer.say(new Headers(ImmutableList.of(headers.get(0).withNonce(1))));
+                        peer.say(new Headers(ImmutableList.of(mined(headers.get(0), false))));
                     }
                     return false;
                 }),
                 odd("headers are too easy", Failure.INVALID_CHAIN, (said, peer) -> {
                     if (said instanceof GetHeaders) {
                         BlockHeader real = headers.get(0);
-                        peer.say(new Headers(ImmutableList.of(new BlockHeader(
-                                1, real.previous(), real.merkleRoot(), real.time(), new Target(0x207fffff), 0))));
+                        peer.say(new Headers(ImmutableList.of(mined(
+                                new BlockHeader(
+                                        1, real.previous(), real.merkleRoot(), real.time(), new Target(0x2100ffff), 0),
+                                true))));
                     }
                     return false;
                 }),
@@ -195,11 +213,11 @@ class FetchBlockTest {
                     return false;
                 }),
                 odd("sends another block", Failure.WRONG_BLOCK, (said, peer) -> {
-                    onlyBlock(said, peer, headers, RealBlocks.main(171));
+                    onlyBlock(said, peer, headers, RealBlocks.regtest(152));
                     return false;
                 }),
                 odd("changes the block", Failure.WRONG_BLOCK, (said, peer) -> {
-                    Block real = RealBlocks.main(170);
+                    Block real = RealBlocks.regtest(151);
                     onlyBlock(
                             said,
                             peer,
@@ -211,7 +229,10 @@ class FetchBlockTest {
                 }),
                 odd("sends an empty block", Failure.WRONG_BLOCK, (said, peer) -> {
                     onlyBlock(
-                            said, peer, headers, new Block(RealBlocks.main(170).header(), ImmutableList.of()));
+                            said,
+                            peer,
+                            headers,
+                            new Block(RealBlocks.regtest(151).header(), ImmutableList.of()));
                     return false;
                 }),
                 odd("does not have the block", Failure.NOT_FOUND, (said, peer) -> {
@@ -239,17 +260,23 @@ class FetchBlockTest {
         }
     }
 
+    private static BlockHeader mined(BlockHeader header, boolean meetsTarget) {
+        return header.target().isMetBy(header.hash()) == meetsTarget
+                ? header
+                : mined(header.withNonce(header.nonce() + 1), meetsTarget);
+    }
+
     private static Version withHeight(int height, long services) {
         return new Version(70_015, services, 0, NetAddress.NONE, NetAddress.NONE, 77, "/odd/", height, true);
     }
 
     private static Hash256 hash(int height) {
-        return RealBlocks.main(height).hash();
+        return RealBlocks.regtest(height).hash();
     }
 
     private static ImmutableList<BlockHeader> headers(int from, int to) {
         return IntStream.rangeClosed(from, to)
-                .mapToObj(height -> RealBlocks.main(height).header())
+                .mapToObj(height -> RealBlocks.regtest(height).header())
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -261,15 +288,15 @@ class FetchBlockTest {
     @MethodSource("oddPeers")
     void reportsAFailedPeerAndTriesTheNext(ScriptedPeer.Script script, Failure failure) {
         BitcoinWorld world = world().node("odd", ScriptedPeer.role(script))
-                .peer("good", BitcoinWorld.node(NodeProfile.CORE, ServedBlocks.MAIN, 200))
-                .client("c", wants(170, "odd", "good"))
+                .peer("good", BitcoinWorld.oldNode(NodeProfile.CORE, 200))
+                .client("c", wants(151, "odd", "good"))
                 .run(LONG);
 
         ImmutableList<PeerFailed> failed = world.facts("c", PeerFailed.class);
         assertEquals(1, failed.size());
         assertEquals(failure, failed.get(0).failure(), failed.get(0).sentence());
         assertEquals(
-                RealBlocks.main(170), world.facts("c", Fetched.class).get(0).block());
+                RealBlocks.regtest(151), world.facts("c", Fetched.class).get(0).block());
     }
 
     /** Messages with which a peer announces its tip, height 4312, and the list that answers {@code getblocks}. */
@@ -316,11 +343,12 @@ class FetchBlockTest {
                                         .toArray(InventoryItem[]::new))
                                 .forEach(peer::say);
                     } else if (said instanceof GetData get) {
-                        get.items().forEach(item -> peer.say(new BlockMessage(RealBlocks.main(height(item.hash())))));
+                        get.items()
+                                .forEach(item -> peer.say(new BlockMessage(RealBlocks.regtest(height(item.hash())))));
                     }
                     return false;
                 }))
-                .client("c", wants(170, "p"))
+                .client("c", wants(151, "p"))
                 .client("further", wants(1200, "p"))
                 .client("last", wants(4312, "p"))
                 .run(LONG);
@@ -338,15 +366,16 @@ class FetchBlockTest {
                         peer.say(new Headers(headers(4312, 4312)));
                         peer.say(new Headers(headers(1, 200)));
                     } else if (said instanceof GetData get) {
-                        get.items().forEach(item -> peer.say(new BlockMessage(RealBlocks.main(height(item.hash())))));
+                        get.items()
+                                .forEach(item -> peer.say(new BlockMessage(RealBlocks.regtest(height(item.hash())))));
                     }
                     return false;
                 }))
-                .client("c", wants(170, "p"))
+                .client("c", wants(151, "p"))
                 .run(LONG);
 
         Fetched fetched = world.facts("c", Fetched.class).get(0);
-        assertEquals(RealBlocks.main(170), fetched.block());
+        assertEquals(RealBlocks.regtest(151), fetched.block());
         assertTrue(fetched.isLinked());
     }
 
@@ -359,9 +388,8 @@ class FetchBlockTest {
 
     @Test
     void reportsUnreachablePeers() {
-        BitcoinWorld world = world().peer(
-                        "late", BitcoinWorld.node(NodeProfile.CORE, ServedBlocks.MAIN, 200), Duration.ofMinutes(1))
-                .client("c", wants(170, "late", "nowhere"))
+        BitcoinWorld world = world().peer("late", BitcoinWorld.oldNode(NodeProfile.CORE, 200), Duration.ofMinutes(1))
+                .client("c", wants(151, "late", "nowhere"))
                 .run(LONG);
 
         assertEquals(
@@ -375,31 +403,32 @@ class FetchBlockTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 199, 200})
     void fetchesTheFirstAndTheLastBlock(int height) {
-        BitcoinWorld world = world().peer("p", BitcoinWorld.node(NodeProfile.CORE, ServedBlocks.MAIN, 200))
+        BitcoinWorld world = world().peer("p", BitcoinWorld.oldNode(NodeProfile.CORE, 200))
                 .client("c", wants(height, "p"))
                 .run(LONG);
 
         Fetched fetched = world.facts("c", Fetched.class).get(0);
-        assertEquals(RealBlocks.main(height), fetched.block());
+        assertEquals(RealBlocks.regtest(height), fetched.block());
         assertEquals(height < 200, fetched.next().isPresent());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 199, 200, 499, 500, 501, 999, 1000})
     void fetchesTheSameBlocksByGetblocks(int height) {
-        BitcoinWorld world = world().peer("p", BitcoinWorld.node(NodeProfile.BTCD, ServedBlocks.MAIN, 1000))
+        BitcoinWorld world = world().peer("p", BitcoinWorld.oldNode(NodeProfile.BTCD, 1000))
                 .client("c", wants(height, "p"))
                 .run(LONG);
 
         Fetched fetched = world.facts("c", Fetched.class).get(0);
-        assertEquals(RealBlocks.main(height), fetched.block());
+        assertEquals(RealBlocks.regtest(height), fetched.block());
         assertEquals(
-                height < 1000 ? Optional.of(RealBlocks.main(height + 1).header()) : Optional.empty(), fetched.next());
+                height < 1000 ? Optional.of(RealBlocks.regtest(height + 1).header()) : Optional.empty(),
+                fetched.next());
     }
 
     @Test
     void reportsWhySpentOutputsWereNotFound() {
-        ClientConfig config = wants(170, "p");
+        ClientConfig config = wants(151, "p");
         ClientConfig limited = new ClientConfig(
                 config.network(),
                 config.peers(),
@@ -413,16 +442,21 @@ class FetchBlockTest {
                 false,
                 false,
                 BitcoinWorld.NO_SUBMISSION);
-        BitcoinWorld world = world().peer("p", BitcoinWorld.node(NodeProfile.CORE, ServedBlocks.MAIN, 200))
+        BitcoinWorld world = world().peer("p", BitcoinWorld.oldNode(NodeProfile.CORE, 200))
                 .client("all", config)
                 .client("some", limited)
                 .run(LONG);
 
         Fetched all = world.facts("all", Fetched.class).get(0);
         Fetched some = world.facts("some", Fetched.class).get(0);
-        assertEquals(1, all.wanted());
-        assertEquals(9, all.spent().values().iterator().next().height().getAsInt());
-        assertEquals(161, all.searched());
+        assertEquals(5, all.wanted());
+        assertEquals(
+                ImmutableList.of(8, 15, 21, 35, 47),
+                all.spent().values().stream()
+                        .map(coin -> coin.height().getAsInt())
+                        .sorted()
+                        .toList());
+        assertEquals(151 - 8, all.searched());
         assertTrue(some.spent().isEmpty());
         assertEquals(100, some.searched());
         assertEquals("the search stopped after 100 earlier blocks", some.limit());

@@ -67,9 +67,9 @@ class HeaderChainTest {
     @Test
     void refusesAWrongTarget() {
         HeaderChain chain = new HeaderChain(BitcoinNetwork.MAIN);
-        BlockHeader real = RealBlocks.main(1).header();
+        BlockHeader real = BitcoinNetwork.MAIN.genesis().header();
         BlockHeader hard = new BlockHeader(
-                real.version(), real.previous(), real.merkleRoot(), real.time(), new Target(0x207fffff), real.nonce());
+                real.version(), real.hash(), real.merkleRoot(), real.time(), new Target(0x207fffff), real.nonce());
 
         assertTrue(chain.append(hard).orElseThrow().contains("too easy for main"));
         assertEquals(0, chain.height());

@@ -53,12 +53,14 @@ class BitcoinPeerTest {
         return node(family, 10);
     }
 
+    private static PeerConfig config(String family, int height) {
+        return BitcoinWorld.node(
+                NodeProfile.valueOf(family.toUpperCase(Locale.ROOT)), ServedBlocks.REGTEST_EXTENDED, height);
+    }
+
     private Actor<BitcoinMessage, PeerTimer> node(String family, int height) {
-        Actor<BitcoinMessage, PeerTimer> node = BitcoinPeer.factory(
-                        BitcoinWorld.node(
-                                NodeProfile.valueOf(family.toUpperCase(Locale.ROOT)), ServedBlocks.MAIN, height),
-                        ImmutableList.of())
-                .create(context);
+        Actor<BitcoinMessage, PeerTimer> node =
+                BitcoinPeer.factory(config(family, height), ImmutableList.of()).create(context);
         node.onStart();
         return node;
     }
@@ -68,7 +70,10 @@ class BitcoinPeerTest {
     }
 
     private Actor<BitcoinMessage, PeerTimer> met(String family) {
-        Actor<BitcoinMessage, PeerTimer> node = node(family);
+        return met(node(family));
+    }
+
+    private Actor<BitcoinMessage, PeerTimer> met(Actor<BitcoinMessage, PeerTimer> node) {
         node.onMessage(CALLER, version(70_015));
         node.onMessage(CALLER, new Verack());
         context.take();
@@ -140,7 +145,7 @@ class BitcoinPeerTest {
     @CsvSource({"core", "knots", "btcd", "bcoin"})
     void sendsTheWholeBlockInsteadOfACompactOne(String family) {
         Actor<BitcoinMessage, PeerTimer> node = met(family);
-        Hash256 known = RealBlocks.chain(ServedBlocks.MAIN).get(3).hash();
+        Hash256 known = RealBlocks.regtest(3).hash();
 
         node.onMessage(CALLER, new GetData(ImmutableList.of(new InventoryItem(4, known))));
 
@@ -157,7 +162,9 @@ class BitcoinPeerTest {
         node.onMessage(
                 CALLER,
                 new GetBlocks(
-                        70_001, ImmutableList.of(BitcoinNetwork.MAIN.genesis().hash()), Hash256.ZERO));
+                        70_001,
+                        ImmutableList.of(BitcoinNetwork.REGTEST.genesis().hash()),
+                        Hash256.ZERO));
         context.take();
 
         node.onMessage(CALLER, new GetData(ImmutableList.of(block(499))));
@@ -169,8 +176,7 @@ class BitcoinPeerTest {
     }
 
     private static InventoryItem block(int height) {
-        return InventoryItem.block(
-                RealBlocks.chain(ServedBlocks.MAIN).get(height).hash());
+        return InventoryItem.block(RealBlocks.regtest(height).hash());
     }
 
     @ParameterizedTest
@@ -205,7 +211,7 @@ class BitcoinPeerTest {
 
         node.onMessage(
                 CALLER,
-                new BitcoinWire(BitcoinNetwork.MAIN)
+                new BitcoinWire(BitcoinNetwork.REGTEST)
                         .codec(CALLER)
                         .decode(handshake)
                         .orElseThrow()
@@ -239,7 +245,9 @@ class BitcoinPeerTest {
     @ParameterizedTest
     @CsvSource({"core, headers", "knots, headers", "btcd, ''", "bcoin, headers"})
     void sendsHeadersWithAnOldTip(String family, String expected) {
-        Actor<BitcoinMessage, PeerTimer> node = met(family);
+        KnownChain old = new KnownChain(BitcoinNetwork.MAIN, ImmutableList.of(BitcoinNetwork.MAIN.genesis()));
+        Actor<BitcoinMessage, PeerTimer> node =
+                met(new BitcoinPeer(config(family, 0), old, ImmutableList.of(), context));
 
         node.onMessage(CALLER, new GetHeaders(70_015, ImmutableList.of(UNKNOWN), Hash256.ZERO));
 
@@ -320,7 +328,7 @@ class BitcoinPeerTest {
     /** A message of zeros with a list, as it is read from the wire. */
     private static BitcoinMessage withList(String command, int prefix, int count, int size)
             throws MalformedMessageException {
-        Codec<BitcoinMessage> codec = new BitcoinWire(BitcoinNetwork.MAIN).codec(CALLER);
+        Codec<BitcoinMessage> codec = new BitcoinWire(BitcoinNetwork.REGTEST).codec(CALLER);
         ByteSink frame = new ByteSink();
         codec.encode(
                 new Other(

@@ -200,28 +200,30 @@ class TamperingTest {
 
     @Test
     void redirectsTheFirstTransactionAfterTheCoinbaseByDefault() {
-        assertEquals(new Redirection(1, 0, NEW), Redirection.of(RealBlocks.main(170), OptionalInt.empty(), 0, NEW));
-        assertEquals(new Redirection(0, 0, NEW), Redirection.of(RealBlocks.main(1), OptionalInt.empty(), 0, NEW));
-        assertTrue(Redirection.isCoinbaseAlone(RealBlocks.main(1)));
+        assertEquals(new Redirection(1, 0, NEW), Redirection.of(RealBlocks.regtest(151), OptionalInt.empty(), 0, NEW));
+        assertEquals(new Redirection(0, 0, NEW), Redirection.of(RealBlocks.regtest(1), OptionalInt.empty(), 0, NEW));
+        assertTrue(Redirection.isCoinbaseAlone(RealBlocks.regtest(1)));
     }
 
     @Test
     void reportsTheValidTransactionsAndOutputs() {
-        Block block = RealBlocks.main(170);
+        Block block = RealBlocks.regtest(151);
 
         assertEquals(
-                "there is no transaction 2: the block has 0 to 1",
-                assertThrows(IllegalArgumentException.class, () -> Tampering.of(block, new Redirection(2, 0, NEW)))
+                "there is no transaction 6: the block has 0 to 5",
+                assertThrows(IllegalArgumentException.class, () -> Tampering.of(block, new Redirection(6, 0, NEW)))
                         .getMessage());
         assertEquals(
                 "there is no output 1: transaction 0 has 0 alone",
-                assertThrows(IllegalArgumentException.class, () -> Tampering.of(block, new Redirection(0, 1, NEW)))
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> Tampering.of(RealBlocks.regtest(400), new Redirection(0, 1, NEW)))
                         .getMessage());
     }
 
     @Test
     void limitsTheNumberOfHashes() {
-        BlockHeader header = Tampering.of(RealBlocks.main(1), new Redirection(0, 0, NEW))
+        BlockHeader header = Tampering.of(BitcoinNetwork.MAIN.genesis(), new Redirection(0, 0, NEW))
                 .last()
                 .block()
                 .header();
@@ -248,7 +250,7 @@ class TamperingTest {
 
     @Test
     void stopsMiningOnRequest() {
-        BlockHeader header = RealBlocks.main(1).header().withTime(0);
+        BlockHeader header = BitcoinNetwork.MAIN.genesis().header().withTime(0);
 
         Miner.Result result = Miner.mine(header, Long.MAX_VALUE, tries -> tries < 100_000);
 

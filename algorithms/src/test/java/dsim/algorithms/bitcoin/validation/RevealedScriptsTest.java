@@ -70,7 +70,7 @@ class RevealedScriptsTest {
 
     @Test
     void invalidateTheSignatureOfAChangedTransaction() {
-        Block block = RealBlocks.chain(ServedBlocks.MAIN).stream()
+        Block block = RealBlocks.oldChain().stream()
                 .filter(each -> each.transactions().size() > 1
                         && shownBy(each.transactions().get(1), each).size() == 1)
                 .findFirst()

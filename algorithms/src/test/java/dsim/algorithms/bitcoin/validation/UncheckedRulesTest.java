@@ -22,7 +22,7 @@ class UncheckedRulesTest {
     @CsvSource({"2, 10, 419328, true", "1, 10, 419328, false", "2, 0x8000000a, 419328, false", "2, 10, 419327, false"})
     void nameRelativeLocksWhereABlockHasThem(int version, long sequence, int height, boolean isNamed)
             throws MalformedMessageException {
-        Block real = RealBlocks.main(170);
+        Block real = RealBlocks.regtest(151);
         TxIn input = real.transactions().get(1).inputs().get(0);
         Transaction locked = new Transaction(
                 version,

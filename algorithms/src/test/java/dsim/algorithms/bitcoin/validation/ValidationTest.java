@@ -82,7 +82,7 @@ class ValidationTest {
 
     @Test
     void readsTheHeightFromTheCoinbase() {
-        assertEquals(OptionalInt.empty(), CoinbaseScript.heightOf(RealBlocks.main(170)));
+        assertEquals(OptionalInt.empty(), CoinbaseScript.heightOf(BitcoinNetwork.MAIN.genesis()));
         assertEquals(
                 OptionalInt.of(351),
                 CoinbaseScript.heightOf(RealBlocks.segwitChain().get(351)));
