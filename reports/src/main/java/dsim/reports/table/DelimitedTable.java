@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
  * A table in a text, with any usual separator, and with or without title, header and comments. Its form is found from its
  * beginning; its rows are parsed whenever they are iterated. Columns count from 0.
  *
- * <p>dsim detects the separator and the header in the first 32,000 characters.
+ * <p>dsim detects the separator and the header in the first 32,000 characters. Up to 30 title lines may precede the header, and a row of
+ * units may follow it. The header may also be a comment. Lines of dashes and repeated headers are skipped.
  */
 public final class DelimitedTable {
 

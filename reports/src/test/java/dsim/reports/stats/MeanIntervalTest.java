@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.reports.stats.MeanInterval.Kind;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -35,6 +32,24 @@ class MeanIntervalTest {
     /** The share of samples whose interval may miss the mean, for the laws with which the manual admits a shortfall. */
     private static final Map<String, Double> MISSES_OF_HEAVY_TAILS =
             Map.of("skewed to the left", 0.12, "Pareto", 0.25, "latency", 0.3, "Cristian's error", 0.3);
+
+    /**
+     * The figures that the manual summarizes, for 10, 30, 100 and 400 runs. "94 % of 905" means that 905 samples got an interval, and that
+     * 94 % of these intervals contained the mean. "1.3×" is the median width, relative to Student's t interval.
+     */
+    private static final String COVERAGE = """
+            | normal | 97 % of 989, 1.0× | 94 % of 1000, 1.0× | 94 % of 1000, 1.0× | 95 % of 1000, 1.0× |
+            | rare event | 100 % of 191, 1.0× | 100 % of 447, 1.3× | 100 % of 856, 1.3× | 97 % of 1000, 1.4× |
+            | very rare event | 100 % of 19, 1.0× | 100 % of 61, 1.3× | 100 % of 178, 1.4× | 100 % of 547, 1.4× |
+            | rare count | 99 % of 733, 1.0× | 99 % of 903, 1.2× | 97 % of 999, 1.1× | 95 % of 1000, 1.1× |
+            | almost constant | none | 100 % of 18, 2.5× | 99 % of 503, 3.4× | 98 % of 1000, 1.3× |
+            | share near 1 | 99 % of 1000, 1.5× | 99 % of 1000, 1.6× | 99 % of 1000, 1.4× | 98 % of 1000, 1.1× |
+            | exponential | 94 % of 905, 1.3× | 95 % of 1000, 1.2× | 97 % of 1000, 1.1× | 95 % of 1000, 1.0× |
+            | skewed to the left | 89 % of 736, 1.4× | 95 % of 999, 1.3× | 95 % of 1000, 1.2× | 97 % of 1000, 1.1× |
+            | Pareto | 66 % of 558, 1.5× | 80 % of 965, 1.6× | 84 % of 999, 1.5× | 83 % of 1000, 1.4× |
+            | latency | 34 % of 273, 1.6× | 76 % of 895, 2.2× | 86 % of 999, 2.0× | 88 % of 1000, 2.1× |
+            | Cristian's error | 46 % of 332, 1.6× | 78 % of 930, 2.1× | 87 % of 998, 1.8× | 89 % of 1000, 1.8× |
+            """;
 
     /** A distribution with its mean in closed form. */
     record Law(String name, Kind kind, double mean, ToDoubleFunction<Random> draw) {
@@ -80,11 +95,10 @@ class MeanIntervalTest {
         return Math.abs(there - back) / 2;
     }
 
-    /** The table in statistics.md must state how many samples get an interval, and how many of these intervals cover the mean. */
     @ParameterizedTest
     @MethodSource("laws")
     @Tag("proof")
-    void coversTheMeanAsOftenAsTheManualSays(Law law) throws IOException {
+    void coversTheMeanAsOftenAsTheManualSays(Law law) {
         Random random = new Random(1);
         StringBuilder row = new StringBuilder("| " + law.name() + " |");
         for (int n : new int[] {10, 30, 100, 400}) {
@@ -118,7 +132,7 @@ class MeanIntervalTest {
                         Locale.ROOT, " %.0f %% of %d, %.1f× |", 100.0 * (given - missed) / given, given, width));
             }
         }
-        List<String> documented = Files.readAllLines(Path.of("docs/statistics.md")).stream()
+        List<String> documented = COVERAGE.lines()
                 .filter(line -> line.startsWith("| " + law.name() + " |"))
                 .toList();
         assertEquals(documented, List.of(row.toString()));

@@ -53,7 +53,7 @@ public final class GossipMetrics {
                         Trait.TRUE_AT_FIRST)
                 .check(
                         "no-false-deaths",
-                        "no live peer is declared dead. The check is vacuous if no peer has a neighbour",
+                        "no live peer is declared dead. A restarted peer may be declared dead if it was down for one of the missed replies. The check is vacuous if no peer has a neighbour",
                         run -> GossipChecks.noFalseDeaths(),
                         Trait.INVARIANT)
                 .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
