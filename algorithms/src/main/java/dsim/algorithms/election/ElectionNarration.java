@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Describes an election in the words of the textbooks: who crashes and returns, who misses the coordinator, who sends what to whom,
@@ -28,6 +29,10 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
     private final Function<Object, String> content;
     private final Map<Address, ProcessId> ids = new LinkedHashMap<>();
     private final Map<String, ProcessId> elsewhere = new HashMap<>();
+
+    /** The nodes of the scenario that lists of members have named. Another process may run them. */
+    private final Map<Address, ProcessId> listed = new LinkedHashMap<>();
+
     private boolean someoneElected;
     private Optional<Object> answerTimeout = Optional.empty();
 
@@ -92,7 +97,11 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
     /** Notes where members listen, so that members of other programs are always named by their ids. */
     public void learn(Map<ProcessId, Address> members) {
         members.forEach((id, listener) -> {
-            if (!listener.name().equals(listener.host()) && elsewhere.size() < ELSEWHERE_MAX) {
+            if (listed.size() + elsewhere.size() >= ELSEWHERE_MAX) {
+                return;
+            } else if (listener.equals(Address.of(listener.name(), 1))) {
+                listed.put(listener, id);
+            } else if (!listener.name().equals(listener.host())) {
                 elsewhere.put(listener.name(), id);
             }
         });
@@ -105,7 +114,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
 
     /** The name of the node with an id; the id itself for a member of another program. */
     public String name(ProcessId id) {
-        return ids.entrySet().stream()
+        return Stream.concat(ids.entrySet().stream(), listed.entrySet().stream())
                 .filter(member -> member.getValue().equals(id))
                 .map(member -> name(member.getKey()))
                 .findFirst()

@@ -27,12 +27,13 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
     private final Map<RoleTracker, Optional<String>> holders = new HashMap<>();
     private final Set<Address> unheard = new HashSet<>();
 
-    /** A tracker knows a node of another process only by its identity. */
+    /** The names of the nodes by what a tracker may call them: an identity, or the name itself. */
     private final Map<String, String> namesByIdentity = new HashMap<>();
 
     private RemoteSentences(Placement placement, Scenario scenario) {
         scenario.groups().forEach(group -> unheard.addAll(group.addresses()));
         unheard.removeIf(placement::runs);
+        unheard.forEach(node -> namesByIdentity.put(node.host(), node.host()));
         ImmutableMap<Address, Object> identities = NodeTable.of(scenario).identities();
         for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
             algorithm.roles().forEach(role -> roles.put(aggregates.of(role.tracker()), role.name()));
@@ -70,8 +71,7 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
                 .filter(sink -> sink.kinds().contains(event.kind()))
                 .forEach(sink -> sink.on(event));
         roles.forEach((tracker, role) -> {
-            Optional<String> holder =
-                    tracker.holderElsewhere().map(identity -> namesByIdentity.getOrDefault(identity, identity));
+            Optional<String> holder = tracker.holderElsewhere().map(namesByIdentity::get);
             if (!holder.equals(holders.put(tracker, holder)) && holder.isPresent()) {
                 sentences.add(
                         node + " learns that " + holder.get() + (role.equals("leader") ? " leads" : " is " + role));

@@ -241,7 +241,9 @@ class PlacementIT {
         Shell.Said said = shell.run("live", "run", "gcd-leader-crash", "--nodes", "2", "--only", "p1");
 
         assertEquals(ExitCode.USAGE, said.exitCode());
-        assertTrue(said.complaints().contains("g 127.0.0.1:7001 p1 127.0.0.1:7002 p2 127.0.0.1:7003"), said.err());
+        assertEquals(
+                List.of("g 127.0.0.1:7001", "p1 127.0.0.1:7002", "p2 127.0.0.1:7003"),
+                said.err().lines().skip(1).map(String::strip).toList());
     }
 
     @ParameterizedTest

@@ -46,29 +46,29 @@ class SeveralProcessesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "bully-leader-crash --nodes 3 --probe-every 100ms --answer-within 500ms --coordinator-within 1s, p2",
-        "ring-leader-crash --nodes 3 --probe-every 100ms --answer-within 200ms --coordinator-within 1s, p2",
-        "gcd-leader-crash --nodes 3, 'p2,g'"
+        "bully-leader-crash --nodes 3 --probe-every 100ms --answer-within 500ms --coordinator-within 1s, p2, %s leads",
+        "ring-leader-crash --nodes 3 --probe-every 100ms --answer-within 200ms --coordinator-within 1s, p2, %s leads",
+        "gcd-leader-crash --nodes 3, 'p2,g', follows %s"
     })
-    void electTheHighestRunningNode(String scenario, String lasting) throws Exception {
+    void electTheHighestRunningNode(String scenario, String lasting, String leads) throws Exception {
         Addresses.write(directory, ("p1,p3," + lasting).split(",", -1));
         try (Running middle = Shell.in(directory).start(only(lasting, scenario + " --record p2.rec"))) {
             middle.port();
             start("p3", scenario);
             Program follower = start("p1", scenario);
-            follower.prints("p3 leads");
-            middle.prints("p3 leads");
+            follower.prints(leads.formatted("p3"));
+            middle.prints(leads.formatted("p3"));
 
             kill("p3");
-            follower.prints("p2 leads");
+            follower.prints(leads.formatted("p2"));
             start("p3", scenario);
-            follower.prints("p3 leads");
+            follower.prints(leads.formatted("p3"));
             kill("p1");
-            start("p1", scenario).prints("p3 leads");
+            start("p1", scenario).prints(leads.formatted("p3"));
 
             middle.stop().assertSays(ExitCode.OK);
         }
-        Shell.in(directory).run("replay", "p2.rec").assertSays(ExitCode.OK, "p3 leads");
+        Shell.in(directory).run("replay", "p2.rec").assertSays(ExitCode.OK, leads.formatted("p3"));
     }
 
     /** The node {@code c} never times out, so it only votes. With it, any other node has a majority. */

@@ -17,7 +17,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HostNamesIT {
+class HostNamesWarningIT {
 
     record Hello() {}
 
