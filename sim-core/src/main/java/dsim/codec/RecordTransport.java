@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  *   <li>the message.
  * </ol>
  *
- * <p>{@code docs/record-transport.md} describes the encoding with examples. Two transports are equal if they carry the same
+ * <p>{@code docs/record-transport.md} shows examples of frames. Two transports are equal if they carry the same
  * messages in the same way.
  *
  * <p>The protocol id is the upper 32 bits of the fingerprint of a string, the signature of the message type. {@link Schema} defines

@@ -49,6 +49,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>dsim keeps at most 4,096 connections, and at most 1,024 from one host. To make room for a new connection, it closes the connection
  * that has been idle longest. If a client reads its answers too slowly, dsim stops reading that client's requests until it catches up.
+ *
+ * <p>{@code connect} or the first message to an address opens a connection, and later messages reuse it. An answer to the argument {@code
+ * from} of {@code onMessage} uses the connection that the sender opened. With {@code RecordTransport}, {@code from} is the address at
+ * which the sender listens; with other formats, it is the address of the sender's socket. When a connection fails or ends, the host calls
+ * {@code onDisconnect} once.
+ *
+ * <p>By default, connecting times out after 5 s, an idle connection times out after 10 min, and closing waits up to 10 s for the peer.
+ * Reading has no deadline. {@link Deadlines} changes these times. For the timeouts of a protocol, use timers, which also work in the
+ * simulator.
  */
 public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
 

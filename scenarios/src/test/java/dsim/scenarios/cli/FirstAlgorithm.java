@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import dsim.scenarios.testkit.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,16 @@ final class FirstAlgorithm {
     private static final Pattern FILE = Pattern.compile("(?s)// file: (\\S+)\n(.*)");
     private static final Pattern INSERTION = Pattern.compile("(?s)// in (\\S+), above: ([^\n]+)\n(.*)");
 
+    /** Adds {@code dsim live broadcast NODES}, which no page shows. */
+    private static final ImmutableList<String> LIVE_COMMAND = ImmutableList.of("""
+        // in Broadcast.java, above: /** The messages. */
+        public record Size(@Param(value = "number of nodes", byDefault = "5", min = "2", position = 1) int nodes) {}
+        """, """
+        // in Broadcast.java, above: .build());
+        .live("broadcast", "Spreads the news on real sockets", mode -> mode.options(Size.class)
+                .scenario(size -> "nodes: {n: {run: broadcast, count: " + size.nodes() + "}}"))
+        """);
+
     private FirstAlgorithm() {}
 
     /** Whether a block quotes or extends the project. */
@@ -40,6 +51,9 @@ final class FirstAlgorithm {
             for (Page.Block block : page.blocks()) {
                 apply(block.text(), sources);
             }
+        }
+        for (String block : LIVE_COMMAND) {
+            apply(block, sources);
         }
 
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));

@@ -28,6 +28,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The faults {@code lose} and {@code delay} affect only the first segment of a message, and only when it is first sent. For other
  * faults, the report counts the affected segments.
+ *
+ * <p>The model follows Reno:
+ *
+ * <ul>
+ *   <li>Handshake. Connecting takes one round trip. If the SYN or its answer is lost, it is sent again after 1 s, 2 s, 4 s and so on.
+ *   <li>Window. The window is the number of segments that may be unacknowledged at once. A new connection starts with a window of 10
+ *       segments.
+ *   <li>Slow start. As long as the sender has enough data to fill its window, the window doubles with each round trip. After the first
+ *       loss, the window grows by only one segment per round trip.
+ *   <li>Loss. The sender repeats a lost segment as soon as a later segment is acknowledged. After a loss, the sender also halves its
+ *       window, at most once per round trip.
+ *   <li>Timeout. If a segment is lost and no later segment arrives, the sender times out after one round trip plus 200 ms. The sender
+ *       then starts again with a window of one segment. With each further timeout, the sender waits twice as long, up to 120 s.
+ * </ul>
  */
 public final class Flow {
 
