@@ -109,6 +109,11 @@ final class AppearanceRecorder {
         }
     }
 
+    /** No longer asks the algorithms, whose pictures assume that they see every node. */
+    void stopListening() {
+        sources.clear();
+    }
+
     private <C extends Record> void add(Algorithm<C, ?, ?> algorithm, Scenario scenario) {
         sources.add(algorithm.appearances(scenario.deployment(algorithm)));
     }

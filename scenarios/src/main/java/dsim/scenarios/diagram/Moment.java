@@ -12,17 +12,17 @@ import dsim.random.Mix;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.EventText;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a run at one instant, as the player's panel shows it. It keeps no history, so its memory does not grow with the run. */
-public final class Moment implements TraceSink {
+public final class Moment implements GroupPicture {
 
     /** A message that was sent or received at a time. */
     record Message(long atNanos, Address from, Address to, Object content) {}
@@ -75,6 +75,14 @@ public final class Moment implements TraceSink {
         scenario.groups()
                 .forEach(group ->
                         group.addresses().forEach(node -> nodes.put(node.host(), new Node(node.host(), group.name()))));
+    }
+
+    @Override
+    public void limitTo(Set<String> local) {
+        appearances.stopListening();
+        nodes.values().stream()
+                .filter(node -> !local.contains(node.name))
+                .forEach(node -> node.state = "in another process");
     }
 
     @Override

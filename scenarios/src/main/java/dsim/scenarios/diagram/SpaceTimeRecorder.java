@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
  * Records the events of a run for its space-time diagram. Of a run with more than {@value #MESSAGES_MAX} messages, it keeps an
  * even sample, and one period in full if the caller knows which. Its memory is limited, however long the run is.
  */
-public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
+public final class SpaceTimeRecorder implements GroupPicture, Trail.Listener {
 
     /** The greatest number of messages in a diagram. */
     static final int MESSAGES_MAX = 1_000_000;
@@ -152,6 +152,11 @@ public final class SpaceTimeRecorder implements TraceSink, Trail.Listener {
             onset.listenTo(scenario);
         }
         return among(scenario);
+    }
+
+    @Override
+    public void limitTo(Set<String> local) {
+        appearances.stopListening();
     }
 
     /** Leaves out simulated messages to addresses that no node of a scenario has, such as nodes that shrinking has removed. */

@@ -117,6 +117,7 @@ public record LiveReplayRun(
             this.judge = new LiveJudge(recording.plan(), registry, scenario, known);
             List<TraceSink> sinks = new ArrayList<>(judge.listeners());
             sinks.addAll(listeners);
+            recording.plan().placement().ifPresent(placement -> placement.limit(sinks));
             this.replay = new LiveReplay(
                     scenario.seed(),
                     new NamedNodes(ImmutableBiMap.copyOf(known).inverse(), ImmutableList.copyOf(sinks)));

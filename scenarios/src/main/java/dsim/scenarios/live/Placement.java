@@ -3,12 +3,15 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
+import dsim.scenarios.diagram.GroupPicture;
 import dsim.scenarios.model.Scenario;
+import dsim.trace.TraceSink;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -26,8 +29,13 @@ public record Placement(ImmutableSet<String> local, ImmutableMap<String, String>
         return local.contains(node.host());
     }
 
+    /** Tells the pictures among the sinks of a run that they will see only the local nodes. */
+    void limit(List<TraceSink> sinks) {
+        Iterables.filter(sinks, GroupPicture.class).forEach(picture -> picture.limitTo(local));
+    }
+
     /** The local nodes, for a sentence. */
-    public String names() {
+    String names() {
         return String.join(", ", local);
     }
 

@@ -117,7 +117,7 @@ final class RemoteTraffic implements TraceSink {
         if (hasUnread) {
             return "Messages have arrived that dsim cannot read, so check that all processes run the same scenario and the same code";
         } else if (onLoopback == listed.size()) {
-            return "The other processes are probably not running. Start them with the same options and addresses."
+            return "The other processes were probably not running at that time. Start them with the same options and addresses."
                     + " If they run on other machines, list the IP addresses of all machines instead of 127.0.0.1";
         } else if (onLoopback > 0) {
             return "Some nodes have a loopback address such as 127.0.0.1, which other machines cannot reach. List the IP addresses of all machines";
@@ -125,7 +125,7 @@ final class RemoteTraffic implements TraceSink {
         return obstacle.map(DisconnectCause.Kind::advice)
                 .orElse(
                         wasRefused
-                                ? "A connection was refused, so the other processes are probably not running. Start them with the same options and addresses"
+                                ? "A connection was refused, so the other processes were probably not running at that time. Start them with the same options and addresses"
                                 : "Check that the other processes run with the same options and addresses, and that no firewall blocks their ports");
     }
 

@@ -184,6 +184,20 @@ class PlacementIT {
     }
 
     @Test
+    void showsNoStateThatNeedsTheWholeGroup() throws IOException {
+        Addresses.write(directory, "n1", "n2", "n3");
+        JsonNode live = json(
+                ExitCode.OK,
+                shell.run(only(
+                        "n1",
+                        "raft-leader-crash --nodes 3 --election-timeout 5min..6min --for 1ms --json --record n1.rec")));
+
+        Shell.Said state = shell.run("replay", "n1.rec", "--until", live.required("realNanos") + "ns");
+
+        state.assertSays(ExitCode.OK, "n1 running n2 in another process n3 in another process");
+    }
+
+    @Test
     void failsIfAnActorThrowsAlthoughNobodyWasHeard() {
         ofUser.run(only("p1", "greet.yaml --fails")).assertSays(ExitCode.FAILED, "planted");
     }
