@@ -202,13 +202,7 @@ final class RunCommand implements Callable<Integer> {
         result.thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
         Kept kept = interruption.isWanted()
                 ? Kept.nowhere("the run was interrupted")
-                : place.keep(
-                        RunRecord.of(plan, result),
-                        request.get().changes(),
-                        reading.setAside(),
-                        result,
-                        wallMillis,
-                        events);
+                : place.keep(RunRecord.of(plan, result), reading, result, wallMillis, events);
         List<String> warnings = new ArrayList<>(Lists.transform(reading.warnings(), Diagnostic::sentence));
         warnings.addAll(request.get().reader().warnings());
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places

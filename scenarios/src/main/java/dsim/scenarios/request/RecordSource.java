@@ -38,7 +38,7 @@ public final class RecordSource extends SavedSource {
         if (run().stored().isModified()) {
             throw new BrokenRecordException("the record was modified");
         }
-        EditHistory found = InferredHistory.of(workspace, run());
+        EditHistory found = run().stored().history().orElseGet(() -> InferredHistory.of(workspace, run()));
         String definition = run().reading().definition().orElseThrow();
         boolean isFaithful = RecordedRun.readIn(run().directory(), workspace, file(), found.written())
                 .definition()

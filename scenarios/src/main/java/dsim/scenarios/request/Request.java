@@ -1,7 +1,6 @@
 package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.scenarios.compile.Changes;
@@ -133,9 +132,12 @@ public record Request(RequestReader reader, RunSource source, Overrides override
                         "'" + name() + "' was cut at " + end + ", but this command runs its scenario to the end"));
     }
 
-    /** The edits of a saved run, followed by the edits of this command. */
+    /** The edits of a saved run, followed by the edits of this command. A new end replaces the end that dsim had chosen. */
     public ImmutableList<Edit> allEdits() {
-        return ImmutableList.copyOf(Iterables.concat(source.edits(), edits()));
+        boolean hasNewEnd = edits().stream().anyMatch(RunLength::isSetBy);
+        Stream<Edit> earlier = source.edits().stream()
+                .filter(edit -> !(hasNewEnd && edit.author() == Edit.Author.DSIM && RunLength.isSetBy(edit)));
+        return Stream.concat(earlier, edits().stream()).collect(ImmutableList.toImmutableList());
     }
 
     /** The seed that overrides the file's seed: {@code --seed}, or {@code DSIM_SEED} unless an edit sets a seed. */

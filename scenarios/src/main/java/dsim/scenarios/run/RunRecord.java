@@ -46,8 +46,8 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     private static final String SEAL = "sha256";
 
     /** The fields that do not follow from the run. */
-    private static final ImmutableSet<String> INCIDENTAL =
-            ImmutableSet.of("format", "build", "revisions", "programs", "overrides", "setAside", "wallMillis", SEAL);
+    private static final ImmutableSet<String> INCIDENTAL = ImmutableSet.of(
+            "format", "build", "revisions", "programs", "overrides", "setAside", "history", "wallMillis", SEAL);
 
     private static final Pattern SEALED = Pattern.compile("(\n  \"" + SEAL + "\": \")[0-9a-f]*(\"\n}\n?)$");
 
@@ -73,7 +73,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
      * Returns the text of a record, with further fields that identify the build of dsim.
      *
      * @param origin the first fields: {@code dsim}, and any of {@code format}, {@code build}, {@code revisions}, {@code programs},
-     *     {@code overrides} and {@code setAside}
+     *     {@code overrides}, {@code setAside} and {@code history}
      */
     public String text(RunResult result, long wallMillis, Map<String, Object> origin) {
         return sealed(JsonPrinter.print(ImmutableMap.<String, Object>builder()

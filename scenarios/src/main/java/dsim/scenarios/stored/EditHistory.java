@@ -1,7 +1,13 @@
 package dsim.scenarios.stored;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.scenarios.compile.Edit;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
+import java.util.List;
+import java.util.Map;
 
 /**
  * How the scenario of a record came about. With this, a further change gives the same run as all changes in one command.
@@ -9,4 +15,37 @@ import dsim.scenarios.compile.Edit;
  * @param written the scenario with these edits, but without its defaults. Some defaults depend on other values, such as the timeouts of a
  *     dialect, and they can follow a change only if they are not written out
  */
-public record EditHistory(ImmutableList<Edit> edits, String written) {}
+public record EditHistory(ImmutableList<Edit> edits, String written) {
+
+    ImmutableMap<String, Object> json() {
+        return ImmutableMap.of("edits", Lists.transform(edits, EditHistory::json), "written", written);
+    }
+
+    private static ImmutableMap<String, String> json(Edit edit) {
+        return ImmutableMap.of(
+                "path",
+                edit.path(),
+                "value",
+                edit.text(),
+                "author",
+                edit.author() == Edit.Author.USER ? "user" : "dsim",
+                "option",
+                edit.given().option(),
+                "argument",
+                edit.given().value());
+    }
+
+    static EditHistory parse(Map<?, ?> json) throws BrokenRecordException {
+        ImmutableList.Builder<Edit> edits = ImmutableList.builder();
+        for (Object each : json.get("edits") instanceof List<?> all ? all : List.of()) {
+            if (!(each instanceof Map<?, ?> edit)) {
+                throw new BrokenRecordException("each of its edits must be an object");
+            }
+            edits.add(new Edit(
+                    JsonReader.text(edit, "author").equals("user") ? Edit.Author.USER : Edit.Author.DSIM,
+                    new Edit.Given(JsonReader.text(edit, "option"), JsonReader.text(edit, "argument")),
+                    JsonReader.text(edit, "path") + "=" + JsonReader.text(edit, "value")));
+        }
+        return new EditHistory(edits.build(), JsonReader.text(json, "written"));
+    }
+}

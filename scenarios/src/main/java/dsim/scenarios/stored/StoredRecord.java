@@ -26,6 +26,7 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
     private static final String FORMAT = "format";
     private static final String OVERRIDES = "overrides";
     private static final String SET_ASIDE = "setAside";
+    private static final String HISTORY = "history";
 
     /**
      * The content of a new file.
@@ -36,6 +37,7 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
             Build build,
             RunRecord record,
             Changes changes,
+            EditHistory history,
             ImmutableSet<String> setAside,
             RunResult result,
             long wallMillis) {
@@ -47,6 +49,7 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
         if (!setAside.isEmpty()) {
             first.put(SET_ASIDE, setAside.asList());
         }
+        first.put(HISTORY, history.json());
         return record.text(result, wallMillis, first);
     }
 
@@ -75,6 +78,13 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
         return new Build("0.9.0", "").isLaterThan(origin.build())
                 ? Optional.empty()
                 : Optional.of(new Changes(values.buildOrThrow()));
+    }
+
+    /** The edits and the written scenario; empty if the record is of a release up to 0.12.0. */
+    public Optional<EditHistory> history() throws BrokenRecordException {
+        return fields.get(HISTORY) instanceof Map<?, ?> history
+                ? Optional.of(EditHistory.parse(history))
+                : Optional.empty();
     }
 
     /** The checks that the run did not judge, because its scenario was changed. */

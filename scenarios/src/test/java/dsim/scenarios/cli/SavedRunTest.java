@@ -95,9 +95,7 @@ class SavedRunTest {
         dsim("run gcd-birthday-election --crash student1@28s --out first");
         dsim("run first --set stop.at=30s --out saved");
 
-        assertEquals(
-                "fail",
-                json("run saved --partition student5@40s").get("verdict").asString());
+        dsim("run saved --partition student5@40s").assertSays(ExitCode.USAGE, "30s");
     }
 
     @Test
@@ -106,7 +104,7 @@ class SavedRunTest {
         dsim("run first --set stop.at=200s --out saved");
 
         assertEquals(
-                240_000_000_000L,
+                200_000_000_000L,
                 json("run saved --crash student2@40s").get("virtualNanos").asLong());
     }
 

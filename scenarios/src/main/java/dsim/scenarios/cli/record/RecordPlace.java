@@ -7,8 +7,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.option.ResultFile;
 import dsim.scenarios.compare.RequestedRun;
 import dsim.scenarios.compare.RequestedRun.Match;
-import dsim.scenarios.compile.Changes;
-import dsim.scenarios.compile.SetAside;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.EventFile;
@@ -16,6 +15,7 @@ import dsim.scenarios.run.RecordFolder;
 import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.stored.EditHistory;
 import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
 import dsim.scenarios.workspace.IoErrors;
@@ -35,13 +35,13 @@ public final class RecordPlace {
     private static final Path RUNS = Path.of("dsim-runs");
 
     private final Console console;
-    private final RequestedRun request;
+    private final Request request;
     private final RunPlan plan;
     private final Optional<RecordFolder> asked;
 
     private RecordPlace(Console console, Request request, RunPlan plan, Optional<RecordFolder> asked) {
         this.console = console;
-        this.request = new RequestedRun(console, request);
+        this.request = request;
         this.plan = plan;
         this.asked = asked;
     }
@@ -114,7 +114,7 @@ public final class RecordPlace {
             }
             Match match = kept.equals(plan)
                     ? new Match.Same()
-                    : request.match(stored, console.directory(), UnaryOperator.identity());
+                    : new RequestedRun(console, request).match(stored, console.directory(), UnaryOperator.identity());
             return match instanceof Match.Other
                     ? Optional.empty()
                     : Optional.of(new Earlier(stored, record.digest(), match));
@@ -139,13 +139,17 @@ public final class RecordPlace {
 
     /** Writes the record. */
     public Kept keep(
-            RunRecord run,
-            Changes changes,
-            SetAside setAside,
-            RunResult result,
-            long wallMillis,
-            Optional<EventFile> events) {
-        String record = StoredRecord.print(console.build(), run, changes, setAside.checks(), result, wallMillis);
+            RunRecord run, ParseResult reading, RunResult result, long wallMillis, Optional<EventFile> events) {
+        EditHistory history = new EditHistory(
+                request.allEdits(), reading.draft().orElseThrow().text());
+        String record = StoredRecord.print(
+                console.build(),
+                run,
+                request.changes(),
+                history,
+                reading.setAside().checks(),
+                result,
+                wallMillis);
         try {
             if (asked.isEmpty()) {
                 return keepInRuns(
