@@ -86,12 +86,13 @@ public record RequestedRun(Workspace workspace, Request request) {
             throw new BrokenRecordException("its definition is invalid");
         }
         Tree.Mapping today = compared.apply(request.read()).orElseThrow();
-        Predicate<TreeDifference> counts = difference -> !isCorrectedEnd(difference, stored);
+        Predicate<TreeDifference> counts =
+                difference -> correctedPart(difference, stored).isEmpty();
         Optional<TreeDifference> fromToday = difference(readings, today, counts);
-        Optional<Match> shorter = difference(readings, today, counts.negate())
-                .map(end -> new Match.Former("the length of a run with --crash or --partition", end));
+        Optional<Match> corrected = difference(readings, today, counts.negate())
+                .map(change -> new Match.Former(correctedPart(change, stored).orElseThrow(), change));
         if (fromToday.isEmpty()) {
-            return shorter.orElseGet(Match.Same::new);
+            return corrected.orElseGet(Match.Same::new);
         }
         if (!(request.source() instanceof RunSource.Shipped shipped && isOfAnotherRelease(stored))) {
             return new Match.Other(fromToday.get());
@@ -101,14 +102,22 @@ public record RequestedRun(Workspace workspace, Request request) {
                 .map(wanted -> difference(readings, wanted, counts))
                 .orElse(fromToday);
         return fromFormer.isEmpty() || !FormerScenarios.areKept(stored.origin().build()) && givesSameRun(former, stored)
-                ? shorter.orElseGet(() -> new Match.Former("the shipped scenario", fromToday.get()))
+                ? corrected.orElseGet(() -> new Match.Former("the shipped scenario", fromToday.get()))
                 : new Match.Other(fromFormer.get());
     }
 
-    private boolean isCorrectedEnd(TreeDifference difference, StoredRecord stored) {
-        return request.isLengthened()
+    /** Names the rule for edits that has caused a difference, if dsim has corrected this rule since the record was written. */
+    private Optional<String> correctedPart(TreeDifference difference, StoredRecord stored) {
+        if (request.isLengthened()
                 && stored.origin().predatesLengthenedRuns()
-                && difference.path().matches("stop\\.(at|at-least|done-between)");
+                && difference.path().matches("stop\\.(at|at-least|done-between)")) {
+            return Optional.of("the length of a run with --crash or --partition");
+        }
+        boolean isKeptTime = stored.origin().predatesKeptTimes()
+                && difference.wanted().isEmpty()
+                && difference.path().matches("(faults|workload).*\\.(starts-by|round-trips)")
+                && request.edits().stream().anyMatch(edit -> edit.path().endsWith(".at"));
+        return isKeptTime ? Optional.of("the postponing of a time from --set") : Optional.empty();
     }
 
     /** The first value that is wrong in every reading of a record: both after its migration, and with today's defaults instead. */

@@ -113,7 +113,11 @@ public final class Edit {
 
     /** Whether an error lies in a text that dsim has written for the user's option, so that its position would not help the user. */
     public boolean hides(Diagnostic problem) {
-        return problem.place().origin() == place.origin() && !List.of(SET, VARY).contains(given.option());
+        return contains(problem.place()) && !List.of(SET, VARY).contains(given.option());
+    }
+
+    boolean contains(SourceRange range) {
+        return range.origin() == place.origin();
     }
 
     void applyTo(Tree.Mapping scenario, Diagnostics diagnostics) {

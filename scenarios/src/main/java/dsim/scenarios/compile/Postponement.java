@@ -9,6 +9,7 @@ import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Scope;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,5 +88,18 @@ public final class Postponement {
         return scenario.mappingsIn(section).values().stream()
                 .flatMap(entry -> entry.value("at").stream())
                 .flatMap(at -> ValueTypes.DURATION.read(at, Scope.ofCommandLine(new Diagnostics())).stream());
+    }
+
+    /** Removes the file's keys from each fault and request whose time comes from an edit, so that this time is kept. */
+    static void keepTimesOf(Edit edit, Tree.Mapping scenario) {
+        for (String section : List.of("faults", "workload")) {
+            for (Tree.Mapping entry : scenario.mappingsIn(section).values()) {
+                if (edit.contains(entry.valuePlace("at"))) {
+                    Stream.of(STARTS_BY.name(), ROUND_TRIPS.name())
+                            .filter(key -> entry.valuePlace(key).origin().kind() == Source.Kind.FILE)
+                            .forEach(entry::remove);
+                }
+            }
+        }
     }
 }

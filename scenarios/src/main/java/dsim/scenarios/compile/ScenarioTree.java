@@ -165,6 +165,9 @@ final class ScenarioTree {
         NetworkFormat.expandPreset(scenario);
         StartType.expand(scenario);
         keepOneEnd(edit.path(), scenario);
+        if (edit.author() == Edit.Author.USER) {
+            Postponement.keepTimesOf(edit, scenario);
+        }
     }
 
     /** A run has one end, so an override of one of these keys replaces the others. */

@@ -128,6 +128,11 @@ public record Origin(
         return new Build("0.12.0", "").isLaterThan(build);
     }
 
+    /** Whether the file is of a release that postponed a fault or a request even if the user had set its time. */
+    public boolean predatesKeptTimes() {
+        return new Build("0.13.0", "").isLaterThan(build);
+    }
+
     /** Whether the file is of a release in which live runs ignored the offsets of a scenario's clocks. */
     public boolean predatesLiveOffsets() {
         return revisions.getOrDefault("dsim", 0) <= WITHOUT_LIVE_OFFSETS;
