@@ -88,6 +88,13 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
                 .collect(ImmutableList.toImmutableList()));
     }
 
+    /** Whether the most telling metric is zero in both runs. */
+    boolean beginsWithZeros() {
+        return pairs.stream()
+                .limit(1)
+                .anyMatch(pair -> !pair.differs() && pair.a().equals(new Value.Quantity(0, 0, pair.unit())));
+    }
+
     public List<Pair> different() {
         return pairs.stream().filter(Pair::differs).toList();
     }

@@ -1,6 +1,8 @@
 package dsim.scenarios.compare;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -20,9 +22,13 @@ import dsim.scenarios.replay.ReplayReport;
 import dsim.scenarios.request.RepeatableRun;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
+import dsim.scenarios.request.SavedSource;
 import dsim.scenarios.run.EventText;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Results;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.TreeDifference;
+import dsim.scenarios.yaml.YamlText;
 import dsim.trace.Digest.Checkpoints;
 import dsim.trace.EventWindow;
 import dsim.trace.TraceEvent;
@@ -59,7 +65,8 @@ public final class RunDiff {
             RepeatableRun.Execution execution = run.execute(diagram.among(run.scenario()));
             RunResult result = execution.result();
             return new Side(
-                    letter + ": " + (run.isLive() ? "live " : "")
+                    letter + ": " + (request.source() instanceof SavedSource ? request.name() + ", " : "")
+                            + (run.isLive() ? "live " : "")
                             + result.scenario().name() + ", seed "
                             + result.scenario().seed()
                             + request.edits().stream()
@@ -72,6 +79,10 @@ public final class RunDiff {
                     result,
                     execution.divergence(),
                     execution.divergence().flatMap(Divergence::stored).orElseGet(() -> Results.of(result)));
+        }
+
+        Span span() {
+            return run.isLive() ? Span.ofLive(result) : Span.of(result);
         }
 
         String digest() {
@@ -98,7 +109,7 @@ public final class RunDiff {
         sections.add(
                 Facts.of("", "", run("a", a), run("b", b)),
                 checks(a, b),
-                metrics("Metrics that differ", compared.different()));
+                metrics("Metrics that differ, " + a.span().beside(b.span()), compared.different()));
         ImmutableList<String> warnings = Stream.of(a, b)
                 .flatMap(side -> side
                         .stored()
@@ -110,8 +121,10 @@ public final class RunDiff {
         String summary = isSame
                 ? "all events are the same"
                 : "the digests differ; run again by this version, both have the same events";
-        Answer answer = Answer.of(verdicts(a, b), changedMetrics(compared.different()))
-                .showing(metrics("", compared.different().isEmpty() ? List.of() : compared.leading(METRICS_MAX)));
+        Answer answer = Answer.of(settings(a, b), verdicts(a, b), changedMetrics(compared.different()))
+                .showing(metrics(
+                        "Metrics " + a.span().beside(b.span()),
+                        compared.different().isEmpty() ? List.of() : compared.leading(METRICS_MAX)));
         if (!isSame && !a.result().digest().equals(b.result().digest())) {
             Checkpoints.Span span =
                     a.result().marks().firstDifference(b.result().marks());
@@ -131,6 +144,23 @@ public final class RunDiff {
         sections.add(answer);
         return Document.of(
                 a.title() + "; " + b.title(), isSame ? Status.PASS : Status.DIVERGED, summary, sections.build());
+    }
+
+    /** Names the values in which the two scenarios differ, apart from their texts and checks. */
+    private static String settings(Side a, Side b) {
+        List<TreeDifference> all = TreeDifference.between(definition(b), definition(a)).stream()
+                .filter(difference ->
+                        !difference.path().matches("(scenario|question|expected|expect|measure|sweep)\\b.*"))
+                .toList();
+        int more = all.size() - NAMED_MAX;
+        return all.isEmpty()
+                ? ""
+                : "In B, " + Joiner.on("; ").join(Iterables.limit(all, NAMED_MAX))
+                        + (more > 0 ? "; with " + Numbers.counted(more, "further difference") : "") + ".";
+    }
+
+    private static Tree.Mapping definition(Side side) {
+        return YamlText.mapping(side.run().definition()).orElseThrow();
     }
 
     private static String verdicts(Side a, Side b) {

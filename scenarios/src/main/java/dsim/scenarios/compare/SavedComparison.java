@@ -17,6 +17,7 @@ import dsim.scenarios.replay.StopAfter;
 import dsim.scenarios.request.RecordSource;
 import dsim.scenarios.request.RecordingSource;
 import dsim.scenarios.request.Request;
+import dsim.scenarios.request.SavedSource;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
@@ -25,69 +26,102 @@ import dsim.trace.Digest;
 import dsim.trace.EventWindow;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Puts a run of a saved scenario beside the saved run. */
+/** Puts a changed run beside the run without the change, over the same {@link Span}. */
 public final class SavedComparison {
 
     private static final int METRICS_MAX = 3;
+    private static final Results.Key VERDICT = Results.Key.of(Results.VERDICT);
 
-    /** Reports and the models of live runs round the end of a run to a millisecond. */
-    private static final long ROUNDING_NANOS = 1_000_000;
+    /** The sections with which the short answer ends, and the sections of the full report. */
+    private final List<Section> closing = new ArrayList<>();
 
     private final List<Section> sections = new ArrayList<>();
     private final List<String> sentences = new ArrayList<>();
+    private final Request request;
     private final RunResult now;
+    private final Results resultsNow;
     private final TraceSink interruption;
 
-    private SavedComparison(RunResult now, TraceSink interruption) {
+    private SavedComparison(Request request, RunResult now, TraceSink interruption) {
+        this.request = request;
         this.now = now;
+        this.resultsNow = Results.of(now);
         this.interruption = interruption;
     }
 
     /** Compares a run with the record or recording that it was made from. Returns a function that adds the result to a report. */
     public static UnaryOperator<Document> of(Request request, RunResult now, TraceSink interruption) {
-        SavedComparison comparison = new SavedComparison(now, interruption);
-        if (request.source() instanceof RecordingSource recording) {
-            RunResult live = recording.model().live();
-            Results results = Results.of(live);
-            comparison.addTable(
-                    results,
-                    ComparedMetrics.of(now, results, Results.of(now)).ofRecording(live.scenario(), now.scenario()));
-            comparison.sentences.add(
-                    "The saved run was live, and this run is its model, so their events differ from the start.");
-        } else if (request.source() instanceof RecordSource record) {
-            comparison.compare(record.run());
-        } else {
+        if (!(request.source() instanceof SavedSource)) {
             return UnaryOperator.identity();
+        }
+        SavedComparison comparison = new SavedComparison(request, now, interruption);
+        if (request.source() instanceof RecordSource record) {
+            comparison.compare(record.run());
+        } else if (request.source() instanceof RecordingSource recording && !request.isChanged()) {
+            comparison.compareWithLive(recording.model().live());
+        } else {
+            comparison.compareWithUnchanged("the unchanged model");
         }
         return comparison::addTo;
     }
 
+    private void compareWithLive(RunResult live) {
+        Results results = Results.of(live);
+        addTable(
+                "the live run",
+                "live run",
+                Span.ofLive(live),
+                results,
+                ComparedMetrics.of(now, results, resultsNow).ofRecording(live.scenario(), now.scenario()));
+    }
+
+    private RunResult compareWithUnchanged(String name) {
+        RunResult unchanged =
+                ScenarioRun.evaluate(request.unchangedUntil(Duration.ofNanos(now.virtualNanos())), interruption);
+        Results results = Results.of(unchanged);
+        addTable(name, "unchanged", Span.of(unchanged), results, ComparedMetrics.of(now, results, resultsNow));
+        return unchanged;
+    }
+
+    /** The stored numbers serve only if they cover the same time, and if dsim still measures them in the same way. */
     private void compare(RecordedRun saved) {
-        Results results = saved.stored().results();
-        if (saved.record().digest().equals(now.digest())) {
+        Results stored = saved.stored().results();
+        Span span = Span.of(saved.scenario(), (long)
+                stored.number(Results.Key.of("virtualNanos")).orElse(0));
+        boolean isCorrected =
+                !saved.stored().origin().corrections(saved.scenario()).isEmpty();
+        boolean isSame = saved.record().digest().equals(now.digest());
+        Optional<RunResult> unchanged = Optional.empty();
+        if (!span.isLike(Span.of(now))) {
+            unchanged = Optional.of(compareWithUnchanged("the saved scenario"));
+        } else if (!isSame && isCorrected && request.isChanged()) {
+            compareWithRecord(Results.of(ScenarioRun.evaluate(saved.scenario(), interruption)), span);
+        } else if (!isSame || !stored.changedIn(resultsNow).isEmpty()) {
+            compareWithRecord(stored, span);
+        }
+        if (unchanged.isPresent()
+                && !stored.get(VERDICT).equals(unchanged.get().outcome().toString())) {
+            sentences.add("The saved run itself ended at " + RunReport.time(span.nanos()) + ", with the verdict "
+                    + stored.get(VERDICT) + ".");
+        }
+        if (isSame) {
             sentences.add("This run has the same events as the saved run.");
-            if (!results.changedIn(Results.of(now)).isEmpty()) {
-                compareResults(results);
-            }
             return;
         }
-        compareResults(results);
-        Digest.Checkpoints.Span span = saved.record().marks().firstDifference(now.marks());
-        Parting parting = Parting.of(events(saved.scenario(), span), events(now.scenario(), span));
-        if (parting.nanos().isPresent()) {
-            sentences.add(parting.sentence("the saved run", "this run"));
-            sections.add(Facts.of(
-                    "",
-                    "",
-                    new Facts.Fact(
-                            "partsAtNanos", "", new Value.Time(parting.nanos().getAsLong()))));
-        } else {
-            sentences.add("The runs part after event " + Numbers.grouped(span.after()) + ".");
-        }
+        unchanged
+                .filter(run -> !run.digest().equals(now.digest()))
+                .ifPresentOrElse(
+                        run -> addParting("the unchanged run", run.scenario(), run.marks()),
+                        () -> addParting(
+                                "the saved run",
+                                saved.scenario(),
+                                saved.record().marks()));
         List<String> causes = saved.stored().origin().causes(saved.scenario());
         if (!causes.isEmpty()
                 && !ScenarioRun.evaluate(saved.scenario(), interruption)
@@ -97,49 +131,56 @@ public final class SavedComparison {
         }
     }
 
-    /** A record contains no events, so the run is repeated, but only as far as the span. */
-    private ImmutableList<TraceEvent> events(Scenario scenario, Digest.Checkpoints.Span span) {
-        EventWindow window = new EventWindow(span.after(), span.upTo());
-        ScenarioRun.evaluate(scenario, window, new StopAfter(span::upTo), interruption);
+    private void compareWithRecord(Results saved, Span span) {
+        addTable("the saved run", "saved run", span, saved, ComparedMetrics.of(now, saved, resultsNow));
+    }
+
+    private void addParting(String name, Scenario other, Digest.Checkpoints marks) {
+        Digest.Checkpoints.Span between = marks.firstDifference(now.marks());
+        Parting parting = Parting.of(events(other, between), events(now.scenario(), between));
+        if (parting.nanos().isPresent()) {
+            sentences.add(parting.sentence(name, "this run"));
+            sections.add(Facts.of(
+                    "",
+                    "",
+                    new Facts.Fact(
+                            "partsAtNanos", "", new Value.Time(parting.nanos().getAsLong()))));
+        } else {
+            sentences.add("The runs part after event " + Numbers.grouped(between.after()) + ".");
+        }
+    }
+
+    /** Neither a record nor a result contains events, so the run is repeated, but only as far as they are needed. */
+    private ImmutableList<TraceEvent> events(Scenario scenario, Digest.Checkpoints.Span between) {
+        EventWindow window = new EventWindow(between.after(), between.upTo());
+        ScenarioRun.judge(scenario, window, new StopAfter(between::upTo), interruption);
         return window.events();
     }
 
-    private void compareResults(Results saved) {
-        addTable(saved, ComparedMetrics.of(now, saved, Results.of(now)));
-    }
-
-    private void addTable(Results saved, ComparedMetrics metrics) {
+    /** If a recorded market offers nothing in either run, the short answer leaves out the comparison of zeros. */
+    private void addTable(String name, String heading, Span span, Results other, ComparedMetrics metrics) {
         Table.Builder table = Table.titled(
                 "comparison",
-                "Compared with the saved run",
+                "Compared with " + name + ", " + span.beside(Span.of(now)),
                 Column.words("name", ""),
                 Column.words("", "result"),
-                Column.words("saved", "saved run"),
+                Column.words("saved", heading),
                 Column.words("now", "this run"));
-        table.row(
-                "verdict",
-                "verdict",
-                saved.shown(Results.Key.of(Results.VERDICT)),
-                now.outcome().toString());
+        table.row("verdict", "verdict", other.shown(VERDICT), now.outcome().toString());
         metrics.leading(METRICS_MAX)
                 .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
-        saved.number(Results.Key.of("virtualNanos")).ifPresent(nanos -> compareLengths((long) nanos));
         sections.add(table.build());
-    }
-
-    /** Many metrics grow with the length of a run, and an added fault lengthens the run. */
-    private void compareLengths(long savedNanos) {
-        String before = RunReport.time(savedNanos);
-        String after = RunReport.time(now.virtualNanos());
-        if (Math.abs(now.virtualNanos() - savedNanos) > ROUNDING_NANOS) {
-            sentences.add("This run lasts " + after + " of virtual time, and the saved run " + before + ".");
+        if (request.source() instanceof RecordSource
+                || !metrics.beginsWithZeros()
+                || !other.get(VERDICT).equals(resultsNow.get(VERDICT))) {
+            closing.add(table.build());
         }
     }
 
     private Document addTo(Document report) {
         ImmutableList<String> said = ImmutableList.copyOf(sentences);
-        Hint closing = new Hint.Closing(ImmutableList.<Section>builder()
-                .addAll(sections)
+        Hint ending = new Hint.Closing(ImmutableList.<Section>builder()
+                .addAll(closing)
                 .add(new Paragraphs("", "", said))
                 .build());
         return new Document(
@@ -147,7 +188,7 @@ public final class SavedComparison {
                 report.status(),
                 report.summary(),
                 ImmutableList.<Section>builder()
-                        .add(new Answer(said, ImmutableList.of()), closing)
+                        .add(new Answer(said, ImmutableList.of()), ending)
                         .addAll(report.sections())
                         .addAll(sections)
                         .build(),

@@ -39,11 +39,11 @@ public final class RecordSource extends SavedSource {
             throw new BrokenRecordException("the record was modified");
         }
         EditHistory found = run().stored().history().orElseGet(() -> InferredHistory.of(workspace, run()));
-        String definition = run().reading().definition().orElseThrow();
+
         boolean isFaithful = RecordedRun.readIn(run().directory(), workspace, file(), found.written())
                 .definition()
-                .equals(Optional.of(definition));
-        String text = isFaithful ? found.written() : definition;
+                .equals(Optional.of(definition()));
+        String text = isFaithful ? found.written() : definition();
         return new EditHistory(found.edits(), scenario().hasPrograms() ? withPathsFromHere(text) : text);
     }
 
@@ -99,5 +99,10 @@ public final class RecordSource extends SavedSource {
             }
             return new Execution(again, Optional.of(run().beside(again)));
         });
+    }
+
+    @Override
+    public String definition() {
+        return run().reading().definition().orElseThrow();
     }
 }

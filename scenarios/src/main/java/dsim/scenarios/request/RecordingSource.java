@@ -64,4 +64,9 @@ public final class RecordingSource extends SavedSource {
             return new Execution(replay.result().run(), Divergence.of(replay));
         });
     }
+
+    @Override
+    public String definition() {
+        return file.get().header().plan().definition();
+    }
 }

@@ -17,7 +17,13 @@ public interface RepeatableRun {
      */
     record Execution(RunResult result, Optional<Divergence> divergence) {}
 
+    /** A scenario that is simulated anew. */
+    record Simulated(Scenario scenario, String definition) implements RepeatableRun {}
+
     Scenario scenario();
+
+    /** The scenario as YAML, with all defaults. */
+    String definition();
 
     /** Whether the events are the recorded events of a live run. */
     default boolean isLive() {

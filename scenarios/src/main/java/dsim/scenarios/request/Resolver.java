@@ -2,6 +2,7 @@ package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Consent;
@@ -126,11 +127,12 @@ public final class Resolver {
         if (request.source() instanceof SavedSource saved && !request.isChanged()) {
             return saved;
         }
-        Scenario scenario = request.scenario(request.valid());
+        ParseResult reading = request.valid();
+        Scenario scenario = request.scenario(reading);
         if (scenario.hasPrograms() && !isYaml(request.name())) {
             consent.require(request.name()); // the user may take it for a record
         }
-        return () -> scenario;
+        return new RepeatableRun.Simulated(scenario, reading.definition().orElseThrow());
     }
 
     /** The text of a shipped scenario, of a record's scenario, or of a recording's model, for a file in a directory. */

@@ -140,7 +140,8 @@ class SavedRunTest {
 
     @Test
     void comparesTheChangedRun() {
-        JsonNode saved = json(RUN + " --out saved");
+        dsim(RUN + " --out saved");
+        JsonNode saved = json(RUN + " --until 57s");
 
         JsonNode now = json("run saved --crash leader@12s");
 

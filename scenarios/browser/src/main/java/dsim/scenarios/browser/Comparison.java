@@ -6,12 +6,16 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunTimeline.Span;
+import dsim.scenarios.run.ScenarioRun;
+import dsim.trace.TraceSink;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The verdict and the main numbers of a changed run, beside the verdict and the numbers of the unchanged run. */
+/** The verdict and the main numbers of a changed run, beside the verdict and the numbers of the unchanged run over the same time. */
 final class Comparison {
 
     private static final int OWN_METRICS_MAX = 5;
@@ -21,10 +25,13 @@ final class Comparison {
     private Comparison() {}
 
     /** The main numbers are the metrics that the scenario measures, the first metrics of its algorithms, and the number of messages. */
-    static Table of(RunResult unchanged, RunResult changed) {
+    static Table of(Scenario original, RunResult changed, TraceSink progress) {
+        Span span = Span.of(changed);
+        RunResult unchanged = ScenarioRun.evaluate(
+                span.isEndless() ? original : original.until(Duration.ofNanos(span.nanos())), progress);
         Table.Columns<Row> table = Table.of(
                         "", "", List.of(new Row("unchanged", unchanged), new Row("changed", changed)))
-                .words("", "run", Row::name)
+                .words("", "run, " + Span.of(unchanged).beside(span), Row::name)
                 .words("", "verdict", row -> row.run().outcome().toString());
         Stream<String> own = candidates(unchanged.scenario())
                 .filter(name ->

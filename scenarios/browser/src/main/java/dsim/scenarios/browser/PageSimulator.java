@@ -108,8 +108,7 @@ public final class PageSimulator {
         Optional<Object> comparison = Optional.of(changes)
                 .filter(any -> !any.values().isEmpty())
                 .map(any -> All.READER.read(name + ".yaml", yaml).orThrow().withSeed(scenario.seed()))
-                .map(unchanged -> SpaceTimePage.json(
-                        Comparison.of(ScenarioRun.evaluate(unchanged, progress(unchanged)), drawn.result())));
+                .map(unchanged -> SpaceTimePage.json(Comparison.of(unchanged, drawn.result(), progress(scenario))));
         String head = JsonPrinter.line(ImmutableMap.builder()
                 .put("outcome", drawn.result().outcome().toString())
                 .put("digest", drawn.result().digest())
