@@ -40,6 +40,11 @@ public interface LiveModel extends TraceSink {
         return 2;
     }
 
+    /** Whether the scenario has no room for further events, so that the model ends here. Internal: may change in any release. */
+    default boolean isFull() {
+        return false;
+    }
+
     /**
      * The parts, after the last event.
      *

@@ -15,6 +15,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.ScenarioKey;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.request.RecordingSource;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.request.SavedSource;
@@ -154,6 +155,9 @@ final class ExplainCommand implements Callable<Integer> {
         if (request.source() instanceof SavedSource saved) {
             page.paragraph("seed", scenario.seed().text());
             page.paragraph("changed", Joiner.on(", ").join(saved.edits()));
+        }
+        if (request.source() instanceof RecordingSource recording) {
+            page.paragraph("left out", String.join(" ", recording.model().omitted()));
         }
         page.gap();
         if (!console.screen().isBrief()) {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -75,13 +76,19 @@ public record LiveReplayRun(
      * @param text the recording
      * @param build this program
      * @param clock is given the recorded readings before each step
+     * @param isEnough ends the replay early, as if the recording were truncated there
      * @param listeners see every event, with the names of the nodes
      * @throws BrokenRecordException if it is damaged elsewhere than at its end, is invalid, or is of a later release
      */
     public static LiveReplayRun of(
-            Reader text, AlgorithmRegistry registry, Build build, ObserverClock clock, TraceSink... listeners)
+            Reader text,
+            AlgorithmRegistry registry,
+            Build build,
+            ObserverClock clock,
+            BooleanSupplier isEnough,
+            TraceSink... listeners)
             throws BrokenRecordException, IOException {
-        return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run(clock);
+        return new Replayer(text, registry, build, ImmutableList.copyOf(listeners)).run(clock, isEnough);
     }
 
     /**
@@ -154,10 +161,10 @@ public record LiveReplayRun(
             return reading.orThrow();
         }
 
-        LiveReplayRun run(ObserverClock clock) throws BrokenRecordException, IOException {
+        LiveReplayRun run(ObserverClock clock, BooleanSupplier isEnough) throws BrokenRecordException, IOException {
             UnaryOperator<Map<?, ?>> current = recording.origin().stepReader();
             Optional<Map<?, ?>> line = lines.next();
-            while (line.isPresent() && end.isEmpty()) {
+            while (line.isPresent() && end.isEmpty() && !isEnough.getAsBoolean()) {
                 if (line.get().containsKey("ended")) {
                     end = line;
                 } else {

@@ -1,5 +1,7 @@
 package dsim.scenarios.replay;
 
+import com.google.common.collect.ImmutableList;
+import dsim.algorithm.LiveModel;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.live.LiveReplayRun;
@@ -18,12 +20,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The recording of a live run, of which only the first line has been read. */
 public record RecordingFile(Workspace workspace, Path path, Recording header, Scenario scenario) {
 
-    /** The text of a scenario that imitates a live run, and the result of that live run. */
-    public record Model(String yaml, RunResult live) {}
+    /**
+     * A scenario that imitates a live run.
+     *
+     * @param omitted sentences on what the scenario leaves out
+     * @param isCut whether the scenario has room only for the beginning of the live run
+     * @param live the result of the live run, as far as the scenario covers it
+     */
+    public record Model(String yaml, ImmutableList<String> omitted, boolean isCut, RunResult live) {}
 
     public static RecordingFile open(Workspace workspace, Path path) throws BrokenRecordException, IOException {
         try (Reader text = reader(path)) {
@@ -39,12 +48,13 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
 
     /** Replays all steps, without the observer of the live command. */
     public LiveReplayRun replay(TraceSink... listeners) throws BrokenRecordException, IOException {
-        return replay(new ObserverClock(() -> 0), listeners);
+        return replay(new ObserverClock(() -> 0), () -> false, listeners);
     }
 
-    LiveReplayRun replay(ObserverClock clock, TraceSink... listeners) throws BrokenRecordException, IOException {
+    LiveReplayRun replay(ObserverClock clock, BooleanSupplier isEnough, TraceSink... listeners)
+            throws BrokenRecordException, IOException {
         try (Reader text = reader(path)) {
-            return LiveReplayRun.of(text, workspace.algorithms(), workspace.build(), clock, listeners);
+            return LiveReplayRun.of(text, workspace.algorithms(), workspace.build(), clock, isEnough, listeners);
         }
     }
 
@@ -58,16 +68,21 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
         RecordedScenario model = new RecordedScenario(
                 header, scenario, mode.isPresent() ? Optional.of(mode.get().model()) : Optional.empty());
         try {
-            LiveReplayRun replay = replay(model);
+            LiveReplayRun replay = replay(new ObserverClock(() -> 0), model::isFull, model);
             if (!replay.isIdentical()) {
                 throw new BrokenRecordException("its replay differs: see 'replay " + path + "'");
             }
-            String text = model.text(replay.result().end().duration());
+            LiveModel.Parts parts = model.parts(replay.result().run());
+            String text = model.text(parts, replay.result().end().duration());
             ParseResult reading = new ScenarioReader(workspace.algorithms()).read("model.yaml", text);
             if (reading.scenario().isEmpty()) {
                 throw new BrokenRecordException(reading.problems().get(0).sentence());
             }
-            return new Model(text, replay.result().run());
+            return new Model(
+                    text,
+                    RecordedScenario.omitted(parts),
+                    model.isFull(),
+                    replay.result().run());
         } catch (IllegalArgumentException e) {
             throw new BrokenRecordException(String.valueOf(e.getMessage()));
         }

@@ -47,7 +47,9 @@ public final class RecordingReplay {
 
     public LiveReplayRun run(List<TraceSink> listeners) throws BrokenRecordException, IOException {
         return file.replay(
-                clock, Stream.concat(observer.stream(), listeners.stream()).toArray(TraceSink[]::new));
+                clock,
+                () -> false,
+                Stream.concat(observer.stream(), listeners.stream()).toArray(TraceSink[]::new));
     }
 
     /** The report of an identical replay. */

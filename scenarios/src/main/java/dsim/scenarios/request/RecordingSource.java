@@ -5,6 +5,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
 import dsim.scenarios.replay.RecordingFile;
 import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.workspace.Workspace;
 import dsim.trace.TraceSink;
 import java.nio.file.Path;
@@ -23,10 +24,9 @@ public final class RecordingSource extends SavedSource {
     }
 
     private RecordingFile.Model announced(RecordingFile.Model built) {
-        built.yaml()
-                .lines()
-                .takeWhile(line -> line.startsWith("#"))
-                .forEach(line -> workspace.report(line.substring(1).strip()));
+        workspace.report("this is a model of "
+                + (built.isCut() ? "the first " + RunReport.time(built.live().virtualNanos()) + " of " : "")
+                + "the live run; see 'explain " + argument() + "'");
         return built;
     }
 

@@ -92,4 +92,9 @@ public final class ExchangeModel implements LiveModel {
                 ImmutableList.of("{always: no-false-loops}"),
                 omitted.build());
     }
+
+    @Override
+    public boolean isFull() {
+        return isCut;
+    }
 }
