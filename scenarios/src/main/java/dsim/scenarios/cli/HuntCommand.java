@@ -38,6 +38,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.program.process.SwitchScopes;
+import dsim.scenarios.request.RecordSource;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.trial.LocalExecutor;
@@ -125,7 +126,7 @@ final class HuntCommand implements Callable<Integer> {
                         ? draft.text()
                         : reading.definition().orElseThrow(),
                 PlanAlone.of(reading),
-                range.firstSeed(),
+                savedSeed().orElseGet(range::firstSeed),
                 range.seeds(),
                 seeds.text().isEmpty() && time.text().isEmpty(),
                 search.varies() && reading.orThrow().hasPrograms());
@@ -133,18 +134,18 @@ final class HuntCommand implements Callable<Integer> {
         try (Interruption interruption = new Interruption(console)) {
             Stages stages = new Stages(console, interruption);
             SeedSearch seedSearch = new SeedSearch(hunt);
-            try (RunExecutor runs = options.executor().open(console, hunt.scenario(), interruption);
-                    Percent tenths = new Percent(console, "seeds", range.seeds())) {
-                long begun = console.clock().read();
-                BooleanSupplier isOver = () -> interruption.isWanted()
-                        || atMost.filter(limit -> console.clock().read() - begun > limit.toNanos())
-                                .isPresent();
-                stages.run(
-                        seedSearch::status,
-                        () -> seedSearch.run(runs, isOver, console.isWatched() ? () -> {} : tenths::step));
+            Optional<Document> asWritten =
+                    savedSeed().flatMap(any -> failureAsWritten(hunt, reading, stages, interruption));
+            if (asWritten.isEmpty()) {
+                search(seedSearch, hunt, atMost, stages, interruption);
             }
-            Document ofSeeds = failureAsWritten(seedSearch, reading, stages, interruption)
-                    .orElseGet(() -> report(seedSearch, draft, reading.setAside(), stages, interruption));
+            if (hunt.seeds() == 1 && seedSearch.result().firstFailing().isEmpty()) {
+                asWritten = failureAsWritten(hunt, reading, stages, interruption)
+                        .map(report ->
+                                report.with(Answer.of("Seed " + hunt.firstSeed() + " fails only without variations.")));
+            }
+            Document ofSeeds =
+                    asWritten.orElseGet(() -> report(seedSearch, draft, reading.setAside(), stages, interruption));
             Document document =
                     PlanAlone.untestedIn(reading).addTo(ofSeeds.with(resizedGroups()), search.wayToAllKinds());
             options.files().print(console, document);
@@ -161,13 +162,33 @@ final class HuntCommand implements Callable<Integer> {
                 .toArray(String[]::new));
     }
 
-    /** A hunt of one seed is the way to shrink a run that has failed, but variations may hide that failure. */
+    /** Without {@code --seeds}, the hunt of a record begins with the record's seed. */
+    private Optional<Seed> savedSeed() {
+        return request.get().source() instanceof RecordSource record
+                        && seeds.text().isEmpty()
+                ? Optional.of(record.scenario().seed())
+                : Optional.empty();
+    }
+
+    private void search(
+            SeedSearch seedSearch, Hunt hunt, Optional<Duration> atMost, Stages stages, Interruption interruption)
+            throws InterruptedException {
+        try (RunExecutor runs = options.executor().open(console, hunt.scenario(), interruption);
+                Percent tenths = new Percent(console, "seeds", hunt.seeds())) {
+            long begun = console.clock().read();
+            BooleanSupplier isOver = () -> interruption.isWanted()
+                    || atMost.filter(limit -> console.clock().read() - begun > limit.toNanos())
+                            .isPresent();
+            stages.run(
+                    seedSearch::status,
+                    () -> seedSearch.run(runs, isOver, console.isWatched() ? () -> {} : tenths::step));
+        }
+    }
+
+    /** A hunt of a record or of one seed is the way to shrink a run that has failed, but variations may hide that failure. */
     private Optional<Document> failureAsWritten(
-            SeedSearch varied, ParseResult reading, Stages stages, Interruption interruption) {
-        Hunt hunt = varied.result().hunt();
-        if (hunt.seeds() > 1
-                || !hunt.isAimed()
-                || varied.result().firstFailing().isPresent()) {
+            Hunt hunt, ParseResult reading, Stages stages, Interruption interruption) {
+        if (!hunt.isAimed()) {
             return Optional.empty();
         }
         ScenarioDraft draft = reading.draft().orElseThrow();
@@ -178,8 +199,7 @@ final class HuntCommand implements Callable<Integer> {
                 () -> plain.run(new LocalExecutor(1, interruption), interruption::isWanted, () -> {}));
         return plain.result()
                 .firstFailing()
-                .map(seed -> report(plain, draft, reading.setAside(), stages, interruption)
-                        .with(Answer.of("Seed " + seed + " fails only without variations.")));
+                .map(seed -> report(plain, draft, reading.setAside(), stages, interruption));
     }
 
     /** The command that repeats the plan of a seed. Only the written file contains the variations of programs. */

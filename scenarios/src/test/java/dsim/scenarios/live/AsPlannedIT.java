@@ -55,7 +55,11 @@ class AsPlannedIT {
         assertEquals(LiveSummary.Reason.STOPPED, result.end().reason());
         try (Reader text = Files.newBufferedReader(file)) {
             LiveReplayRun replay = LiveReplayRun.of(
-                    text, LiveRuns.REGISTRY, new Build(BuildVersion.number(), "test"), new ObserverClock(() -> 0));
+                    text,
+                    LiveRuns.REGISTRY,
+                    new Build(BuildVersion.number(), "test"),
+                    new ObserverClock(() -> 0),
+                    () -> false);
             assertTrue(replay.isIdentical());
             assertEquals(result.run().ledger(), replay.result().run().ledger());
             assertEquals(result.run().outcome(), replay.result().run().outcome());
