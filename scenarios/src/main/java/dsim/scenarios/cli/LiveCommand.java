@@ -1,14 +1,17 @@
 package dsim.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.LiveMode;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.live.AlgorithmCommand;
 import dsim.scenarios.cli.live.LiveRunCommand;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.registry.Lab;
 import dsim.scenarios.workspace.UsageException;
 import java.util.Comparator;
+import java.util.List;
 import picocli.CommandLine;
 
 /** {@code live} and {@code serve}: the commands that run algorithms on real sockets. */
@@ -36,6 +39,17 @@ final class LiveCommand {
                         "Runs a server on real sockets, until Ctrl-C or --for.",
                         "name a server. For example:",
                         console.call().with("serve", "gcd"));
+    }
+
+    /** Replaces {@code serve LAB} by the command of the lab's server, unless an algorithm has a server of that name. */
+    static ImmutableList<String> withServerOfLab(Console console, ImmutableList<String> words) {
+        List<String> server = words.size() > 1 && words.get(0).equals("serve") ? Lab.SERVERS.get(words.get(1)) : null;
+        ImmutableList<String> behind = words.subList(1, words.size());
+        return server == null
+                        || of(console, LiveMode.Command.SERVE, behind, new Subcommands())
+                                .areEnoughFor(behind)
+                ? words
+                : ImmutableList.copyOf(Iterables.concat(server, Iterables.skip(words, 2)));
     }
 
     /**

@@ -16,6 +16,7 @@ import dsim.scenarios.replay.RecordedRun;
 import dsim.scenarios.replay.RecordingFile;
 import dsim.scenarios.replay.SavedFile;
 import dsim.scenarios.request.ArgumentHints;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.roster.StudentList;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunStoppedException;
@@ -117,6 +118,7 @@ final class ReplayCommand implements Callable<Integer> {
         Path given = all.get(0);
         Path file = SavedFile.locate(console, given);
         ArgumentHints.refuseScenario(console, given.toString(), file);
+        Resolver.explainChoice(console, given.toString(), /* takesSavedRun= */ true);
         if (!given.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file))) {
             return replay(given, given);
         }

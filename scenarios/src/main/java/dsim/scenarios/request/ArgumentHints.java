@@ -84,8 +84,7 @@ public final class ArgumentHints {
      * @throws UsageException if the name belongs to a scenario
      */
     public static void refuseScenario(Workspace workspace, String name, Path file) {
-        if (Resolver.isYaml(file.toString())
-                || !Files.exists(file) && workspace.algorithms().scenarios().has(name)) {
+        if (Resolver.isYaml(file.toString()) || !Files.exists(file) && Resolver.looksLikeScenario(workspace, name)) {
             throw refusal(
                     workspace,
                     "'" + name + "' is a scenario, not a record. This runs it and leaves a record:",

@@ -5,6 +5,8 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.Lab;
+import dsim.scenarios.registry.ShippedScenarios;
 import dsim.scenarios.replay.Consent;
 import dsim.scenarios.replay.SavedFile;
 import dsim.scenarios.workspace.InputFile;
@@ -66,9 +68,32 @@ public final class Resolver {
         return new Resolver(workspace, consent, new ScenarioReader(workspace.algorithms()).live(ImmutableMap.of()));
     }
 
-    /** What an argument names. A shipped scenario takes precedence over a file or a directory of the same name. */
+    /** What an argument names. A shipped scenario comes first, then a file or a directory, and last the short name of a lab. */
     public static Kind kindOf(Workspace workspace, String argument) {
-        return workspace.algorithms().scenarios().has(argument) ? Kind.SHIPPED : kindOnDisk(workspace, argument);
+        if (workspace.algorithms().scenarios().has(argument)) {
+            return Kind.SHIPPED;
+        }
+        Kind onDisk = kindOnDisk(workspace, argument);
+        return onDisk == Kind.NOTHING && shippedName(workspace, argument).isPresent() ? Kind.SHIPPED : onDisk;
+    }
+
+    private static Optional<String> shippedName(Workspace workspace, String argument) {
+        ShippedScenarios shipped = workspace.algorithms().scenarios();
+        return shipped.has(argument)
+                ? Optional.of(argument)
+                : Lab.named(argument).map(Lab::scenario).filter(shipped::has);
+    }
+
+    /** If an argument names both a shipped scenario and a saved run, says which of them the command takes. */
+    public static void explainChoice(Workspace workspace, String argument, boolean takesSavedRun) {
+        if (workspace.algorithms().scenarios().has(argument)
+                && kindOnDisk(workspace, argument).isSavedRun()) {
+            workspace.report("'" + argument
+                    + (takesSavedRun
+                            ? "' means your saved run here. For the shipped scenario, save it under another name: run "
+                                    + argument + " --out NAME"
+                            : "' means the shipped scenario here. For your saved run, write ./" + argument));
+        }
     }
 
     private static Kind kindOnDisk(Workspace workspace, String argument) {
@@ -95,7 +120,7 @@ public final class Resolver {
 
     /** Whether a word is the name of a shipped scenario, or looks like the name of a scenario file. */
     public static boolean looksLikeScenario(Workspace workspace, String word) {
-        return workspace.algorithms().scenarios().has(word) || isYaml(word);
+        return shippedName(workspace, word).isPresent() || isYaml(word);
     }
 
     /** Whether an argument means a file with data, in a command that takes either data or a run. */
@@ -163,12 +188,16 @@ public final class Resolver {
     }
 
     private RunSource open(String argument, Kind kind) {
+        explainChoice(workspace, argument, kind.isSavedRun());
         Path place = workspace.directory().resolve(argument);
         ResourceLoader folder = workspace.inputs().loader(workspace.directory());
         return switch (kind) {
             case SHIPPED ->
                 new RunSource.Shipped(
-                        argument, argument + ".yaml", workspace.algorithms().scenarios(), folder);
+                        argument,
+                        shippedName(workspace, argument).orElseThrow() + ".yaml",
+                        workspace.algorithms().scenarios(),
+                        folder);
             case FILE -> {
                 ArgumentHints.refuseOtherKinds(workspace, argument, place);
                 yield new RunSource.File(argument, folder);

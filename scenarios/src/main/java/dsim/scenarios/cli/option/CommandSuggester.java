@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.registry.Lab;
 import dsim.scenarios.request.Resolver;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -41,7 +42,9 @@ final class CommandSuggester {
         }
         return switch (command.getCommandSpec().qualifiedName()) {
             case "dsim" -> word.equals("compare") ? replacing(at, at + 1, "diff") : scenarioToRun();
-            case "dsim live" -> scenarioToRun();
+            case "dsim live" ->
+                scenarioToRun().filter(any -> Lab.named(word).isEmpty()); // a lab has live commands of its own
+
             case "dsim measure" -> valuesToFit().or(this::study);
 
             default -> redirection().or(this::joinedAddress);
