@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import com.google.common.base.Strings;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.request.FaultPlan;
@@ -10,9 +11,11 @@ import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.request.SettingGuess;
 import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.workspace.Inputs;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Tree;
 import java.nio.file.InvalidPathException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Mends the unknown options of a command about a scenario. It suggests a command only if it can mend all of them. */
 final class OptionSuggester {
+
+    private static final String RESTART = "--restart";
 
     private final Request request;
     private final Tree.Mapping written;
@@ -61,7 +66,9 @@ final class OptionSuggester {
     /** The arguments with a replacement for each option that the command lacks; empty if an option has none. */
     Optional<List<String>> mend(CommandSpec command, List<String> arguments) {
         List<String> mended = new ArrayList<>();
-        for (Deque<String> words = new ArrayDeque<>(arguments); !words.isEmpty(); ) {
+        for (Deque<String> words =
+                        new ArrayDeque<>(parameters.has(RESTART, "") ? arguments : withRestartsInCrashes(arguments));
+                !words.isEmpty(); ) {
             String word = words.pop();
             String name = Spellings.nameOf(word);
             String value = word.contains("=") ? word.substring(name.length() + 1) : Strings.nullToEmpty(words.peek());
@@ -102,10 +109,60 @@ final class OptionSuggester {
                         Optional.of(event.nodes().stream()
                                 .flatMap(node -> Stream.of("--set", "nodes." + node + ".start=" + event.at()))
                                 .toList());
-                    case "--pause", "--restart", "--power-loss" ->
+                    case RESTART -> Optional.of(restart(event));
+                    case "--pause", "--power-loss" ->
                         Optional.of(List.of("--set", nextFault() + "=" + event.yaml(option.substring(2))));
                     default -> Optional.empty();
                 });
+    }
+
+    /** Joins {@code --crash p3@5s} and a later {@code --restart p3@15s} or {@code --restart 15s} to {@code --crash p3@5s+10s}. */
+    private static List<String> withRestartsInCrashes(List<String> arguments) {
+        List<String> words = new ArrayList<>(arguments);
+        List<String> unseen = new ArrayList<>(arguments);
+        String flag = ShortOption.CRASH.flag();
+        for (Optional<String> next; (next = Spellings.take(unseen, flag, any -> true)).isPresent(); ) {
+            String crash = next.get();
+            Optional<String> outage = Spellings.take(
+                            words, RESTART, restart -> outage(crash, restart).isPresent())
+                    .flatMap(restart -> outage(crash, restart));
+            if (outage.isPresent()) {
+                words = new ArrayList<>(
+                        Inputs.replacing(words, new Edit.Given(flag, crash), List.of(flag, outage.get())));
+            }
+        }
+        return words;
+    }
+
+    /** The value of {@code --crash} that ends with a restart; empty if the restart is of other nodes, or not later. */
+    private static Optional<String> outage(String crash, String restart) {
+        String nodes = crash.substring(0, crash.indexOf('@') + 1);
+        try {
+            Duration down = ValueTypes.DURATION
+                    .parse(restart.substring(restart.startsWith(nodes) ? nodes.length() : 0))
+                    .minus(ValueTypes.DURATION.parse(crash.substring(nodes.length())));
+            return down.compareTo(Duration.ZERO) > 0
+                    ? Optional.of(crash + "+" + FaultPlan.text(down))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A running node has to crash before it can restart. Only a node that the scenario itself crashes gets a plain restart. */
+    private List<String> restart(ShortFault event) {
+        boolean isDown = event.lasting().isEmpty()
+                && written.mappingsIn("faults").values().stream()
+                        .anyMatch(fault -> fault.value("for").isEmpty()
+                                && fault.text("crash").stream().toList().equals(event.nodes())
+                                && !event.nodes().contains("leader")
+                                && outage("@" + fault.text("at").orElse(""), event.at())
+                                        .isPresent());
+        return isDown
+                ? List.of("--set", nextFault() + "=" + event.yaml("restart"))
+                : List.of(
+                        ShortOption.CRASH.flag(),
+                        event.text() + (event.lasting().isEmpty() ? "+1s" : ""));
     }
 
     private String nextFault() {
@@ -114,7 +171,9 @@ final class OptionSuggester {
 
     /** A value of the scenario, such as {@code --peers 10}. People often leave out the "/s" of a rate. */
     private Optional<List<String>> setting(CommandSpec command, String option, String value) {
-        if (option.equals("--jitter")) {
+        if (option.equals("--duration") && Spellings.has(command, Spellings.meaning(command, "--for"))) {
+            return Optional.of(List.of("--for", value));
+        } else if (option.equals("--jitter")) {
             return withJitter(value).flatMap(range -> setting(command, ShortOption.LATENCY.flag(), range));
         }
         return Stream.of(value, value + "/s")

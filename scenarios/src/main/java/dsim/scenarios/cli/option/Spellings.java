@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -74,6 +76,21 @@ public final class Spellings {
         words.addAll(at, replacement);
     }
 
+    /** Removes the first use of an option with a suitable value from a command line, and returns that value. */
+    static Optional<String> take(List<String> words, String option, Predicate<String> isSuitable) {
+        for (int i = 0; i < words.size(); i++) {
+            boolean isAttached = words.get(i).startsWith(option + "=");
+            if (isAttached || words.get(i).equals(option) && i + 1 < words.size()) {
+                String value = isAttached ? words.get(i).substring(option.length() + 1) : words.get(i + 1);
+                if (!value.startsWith("--") && isSuitable.test(value)) {
+                    words.subList(i, i + (isAttached ? 1 : 2)).clear();
+                    return Optional.of(value);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** The option in a word such as {@code --loss=5%}. */
     static String nameOf(String word) {
         return word.split("=", 2)[0];
@@ -83,7 +100,8 @@ public final class Spellings {
         return command.optionsMap().containsKey(option);
     }
 
-    private static String meaning(CommandSpec command, String name) {
+    /** The option of a command for which a word stands. */
+    static String meaning(CommandSpec command, String name) {
         return ALIASES.stream()
                 .filter(alias -> alias.word().equals(name)
                         && !has(command, name)

@@ -3,11 +3,13 @@ package dsim.scenarios.cli.option;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.LiveMode;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.registry.Lab;
+import dsim.scenarios.replay.Consent;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Suggestions;
 import java.util.ArrayList;
@@ -80,6 +82,14 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 return refuse(command, named(unknown) + ". " + advice.sentence(), Optional.empty());
             }
         }
+        CommandSpec spec = command.getCommandSpec();
+        if (unknown.equals(List.of("--duration")) && Spellings.has(spec, Spellings.meaning(spec, "--for"))) {
+            return console.refuse(console.refusal(
+                    named(unknown) + ". Try:",
+                    Lists.transform(console.inputs().arguments(), word -> word.replaceFirst("^--duration", "--for"))));
+        } else if (unknown.equals(List.of("--svg")) && spec.qualifiedName().matches("dsim (run|replay)")) {
+            return console.refuse(new UsageException(named(unknown) + ". Try:", animation(spec)));
+        }
         Optional<OptionSuggester> suggester = OptionSuggester.of(console, command.getCommandSpec());
         List<String> parameters = suggester
                 .filter(any -> ChangeOptions.areIn(command.getCommandSpec()))
@@ -91,6 +101,33 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 suggester
                         .filter(any -> unknown.stream().allMatch(option -> option.matches("--.+")))
                         .flatMap(each -> mended(each, command.getCommandSpec(), unknown)));
+    }
+
+    /** The commands that write a run as an SVG file. {@code export} takes few changes, so a changed run is saved first. */
+    private ImmutableList<String> animation(CommandSpec command) {
+        List<String> words = new ArrayList<>(console.inputs().arguments());
+        List<String> file = List.of(
+                "--format",
+                "animation",
+                "--out",
+                Spellings.take(words, "--svg", value -> value.endsWith(".svg") || words.size() > 3)
+                        .orElse("run.svg"));
+        words.remove("--svg");
+        List<String> consent = words.contains(Consent.OPTION) ? List.of(Consent.OPTION) : List.of();
+        String run = command.positionalParameters().get(0).originalStringValues().stream()
+                .findFirst()
+                .orElse("RUN");
+        ImmutableList.Builder<String> lines = ImmutableList.builder();
+        if (command.name().equals("run") && words.size() > 2) {
+            run = Spellings.take(words, "--out", any -> true).orElse(file.get(3) + "-run");
+            lines.add(line(Iterables.concat(words, List.of("--out", run))));
+        }
+        return lines.add(line(Iterables.concat(List.of("export", run), consent, file)))
+                .build();
+    }
+
+    private String line(Iterable<String> words) {
+        return console.call().with(ImmutableList.copyOf(words)).toString();
     }
 
     /** Many seeds need {@code sweep}, and a change of a saved run needs {@code run}. */
