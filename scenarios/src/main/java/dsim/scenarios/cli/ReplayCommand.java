@@ -164,7 +164,7 @@ final class ReplayCommand implements Callable<Integer> {
                 return print(JournalReport.of(file, console.build()));
             }
             return kind == SavedFile.RECORDING
-                    ? replayRecording(RecordingFile.open(console, file))
+                    ? replayRecording(given, RecordingFile.open(console, file))
                     : replayRecord(given, RecordedRun.read(console, record, consent.get()));
         } catch (RunStoppedException e) {
             return ExitCode.INTERRUPTED;
@@ -189,7 +189,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private int replayRecording(RecordingFile file) throws IOException, BrokenRecordException {
+    private int replayRecording(Path given, RecordingFile file) throws IOException, BrokenRecordException {
         if (until.isPresent()) {
             try (ReplaySession session = new ReplaySession(console, files, story, file.scenario(), true)) {
                 OptionalInt shown = session.stopAt(untilNanos(), file);
@@ -199,7 +199,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
         }
         try (ReplaySession session = new ReplaySession(console, files, story, file.scenario(), true)) {
-            return session.replay(file);
+            return session.replay(given, file);
         }
     }
 

@@ -288,7 +288,8 @@ final class RunCommand implements Callable<Integer> {
             files.print(console, document);
         } else {
             PrintWriter to = isLogOnOut() ? console.err() : console.out();
-            to.print((story.isAsked() || log == LogFormat.COLUMNS ? "\n" : "") + console.text(document));
+            to.print((story.isAsked() || log == LogFormat.COLUMNS ? "\n" : "")
+                    + console.text(story.below(console, document, result)));
         }
         if (!kept.isSaved()) {
             console.out().flush();

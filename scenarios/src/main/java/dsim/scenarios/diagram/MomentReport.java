@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes the nodes and the messages of a {@link Moment}. */
 public final class MomentReport {
 
-    /** A larger group is summarized. */
+    /** The short answer summarizes a larger group. */
     private static final int GROUP_MAX = 12;
 
     private static final int LINES_MAX = 5;
@@ -109,11 +109,25 @@ public final class MomentReport {
 
     /** The sections for people, with their answer. */
     public ImmutableList<Section> sections() {
+        ImmutableList<String> sentences = ImmutableList.<String>builder()
+                .addAll(networkFaults)
+                .addAll(Answer.of(traffic(), moment.isLive ? UNSEEN : "").sentences())
+                .build();
+        Answer answer = new Answer(sentences, states(GROUP_MAX).build())
+                .showing(messages(
+                        messages.size() > LINES_MAX ? "The oldest messages under way" : "Messages under way",
+                        Iterables.limit(messages, LINES_MAX)));
+        return states(Integer.MAX_VALUE)
+                .add(lastMessages(), messages("Messages under way", messages), answer)
+                .build();
+    }
+
+    private ImmutableList.Builder<Section> states(int groupMax) {
         List<Facts.Fact> lines = new ArrayList<>();
         Multimaps.index(nodes, node -> node.group)
                 .asMap()
                 .forEach((group, members) -> lines.addAll(
-                        members.size() > GROUP_MAX
+                        members.size() > groupMax
                                 ? summary(group, members)
                                 : members.stream()
                                         .map(node -> new Facts.Fact("", node.name, description(node)))
@@ -123,16 +137,7 @@ public final class MomentReport {
         if (showsTables) {
             nodes.forEach(node -> states.addAll(tables(node)));
         }
-        ImmutableList<String> sentences = ImmutableList.<String>builder()
-                .addAll(networkFaults)
-                .addAll(Answer.of(traffic(), moment.isLive ? UNSEEN : "").sentences())
-                .build();
-        Answer answer = new Answer(sentences, states.build())
-                .showing(messages(
-                        messages.size() > LINES_MAX ? "The oldest messages under way" : "Messages under way",
-                        Iterables.limit(messages, LINES_MAX)));
-        return states.add(lastMessages(), messages("Messages under way", messages), answer)
-                .build();
+        return states;
     }
 
     private String target(Node node) {
@@ -180,8 +185,8 @@ public final class MomentReport {
             others -= names.size();
         }
         if (others > 0) {
-            lines.add(
-                    new Facts.Fact("", Numbers.grouped(others) + " of " + group, "in other states, which --csv lists"));
+            lines.add(new Facts.Fact(
+                    "", Numbers.grouped(others) + " of " + group, "in other states, which --details lists"));
         }
         return lines;
     }

@@ -3,6 +3,7 @@ package dsim.scenarios.narration;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import dsim.document.Numbers;
+import dsim.network.DropReason;
 import dsim.scenarios.run.EventText;
 import dsim.trace.Bookkeeping;
 import dsim.trace.MessageTypes;
@@ -22,16 +23,23 @@ public final class MessageNarrator {
 
     private static final int CONTENT_MAX = 100;
     private static final int RECEIVERS_MAX = 8;
+    private static final int LOSSES_MAX = 30;
 
     /** The value of a record's field, which may itself be a record or a list. */
     private static final String FIELD_VALUE = "[^,\\[]*(\\[[^\\[\\]]*])?(?=, |$)";
 
-    private record Habit(String type, TraceEvent.Kind kind) {}
+    private record Habit(String type, TraceEvent.Kind kind, String reason) {
+
+        /** A single lost probe can cause a false alarm, so lost messages are routine only if there are very many. */
+        long told() {
+            return kind == TraceEvent.Kind.DROP && !reason.equals(DropReason.DOWN.toString()) ? LOSSES_MAX : 1;
+        }
+    }
 
     private final Set<String> nodes;
     private final ObjLongConsumer<String> output;
 
-    /** How many routine messages have got no sentence. */
+    /** How many routine messages have got no sentence. A count is negative while further messages get their sentences. */
     private final Map<Habit, Long> folded = new LinkedHashMap<>();
 
     /** The sendings of one message that are not told yet. */
@@ -56,7 +64,10 @@ public final class MessageNarrator {
         String peer = event.peer().host();
         String type = MessageTypes.nameOf(event.subject());
         if (MessageTypes.contentOf(event.subject()) instanceof Routine
-                && folded.compute(new Habit(type, event.kind()), (habit, count) -> count == null ? 0 : count + 1) > 0) {
+                && folded.compute(
+                                new Habit(type, event.kind(), event.reason()),
+                                (habit, count) -> (count == null ? -habit.told() : count) + 1)
+                        > 0) {
             return;
         }
         switch (event.kind()) {
@@ -128,7 +139,7 @@ public final class MessageNarrator {
                 .forEach((habit, count) -> counts.add(Numbers.grouped(count) + " " + habit.type()
                         + switch (habit.kind()) {
                             case SEND -> " sent";
-                            case DROP -> " dropped";
+                            case DROP -> " dropped (" + habit.reason() + ")";
                             default -> " received";
                         }));
         if (!counts.isEmpty()) {

@@ -101,9 +101,7 @@ public final class MomentReplay {
                         () -> ImmutableMap.of("untilNanos", nanos, "failed", Lists.transform(failed, Verdict::name)))
                 .asSection());
         sections.addAll(state.sections());
-        failed.forEach(check -> sections.add(
-                Answer.of("The check '" + check.name() + "' has failed at " + RunReport.time(check.atNanos()) + ": "
-                        + RunReport.explanation(check).replaceFirst("\\.?$", "."))));
+        failed.forEach(check -> sections.add(Answer.of(FailureLook.sentence(check))));
         sections.add(Answer.of(
                 failed.isEmpty() && !result.scenario().claims().isEmpty() ? "No check has failed so far." : "",
                 verified.sentence()));

@@ -18,6 +18,7 @@ import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.workspace.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,11 @@ public record RecordReplay(Workspace workspace, Path given, Verification verific
     public Document forTerminal() {
         RunReport report = report();
         if (Files.isRegularFile(SavedFile.locate(workspace, given))) { // a pipe cannot be read again
-            report.next(workspace.call().with("export", given.toString(), "--format", "scenario"));
+            List<Command> looks = FailureLook.commands(workspace, given, result());
+            looks.forEach(report::next);
+            if (looks.isEmpty()) {
+                report.next(workspace.call().with("export", given.toString(), "--format", "scenario"));
+            }
             Suspect.of(result()).ifPresent(node -> report.next(command("--debug", node)));
         }
         Document run = withUntested(report);

@@ -1,9 +1,13 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableSet;
+import dsim.document.Document;
 import dsim.document.SpaceTime;
+import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.diagram.Opening;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.FailureLook;
+import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -50,5 +54,10 @@ public final class NarrationOptions {
                 .findFirst()
                 .map(node -> Opening.withNode(diagram, node))
                 .orElse(diagram);
+    }
+
+    /** The report below the narration. The story of a node is the short answer itself, so only the verdict follows it. */
+    public Document below(Console console, Document report, RunResult result) {
+        return !nodes.isEmpty() && console.screen().isBrief() ? FailureLook.verdictOf(report, result) : report;
     }
 }

@@ -1,10 +1,12 @@
 package dsim.scenarios.cli.record;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dsim.document.Document;
 import dsim.document.SpaceTime;
+import dsim.document.Status;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
@@ -19,12 +21,14 @@ import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.RemoteSentences;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
+import dsim.scenarios.replay.FailureLook;
 import dsim.scenarios.replay.MomentReplay;
 import dsim.scenarios.replay.RecordReplay;
 import dsim.scenarios.replay.RecordedRun;
 import dsim.scenarios.replay.RecordingFile;
 import dsim.scenarios.replay.RecordingReplay;
 import dsim.scenarios.replay.ReplayReport;
+import dsim.scenarios.replay.SavedFile;
 import dsim.scenarios.replay.Verification;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunResult;
@@ -34,6 +38,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceSink;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -135,7 +140,7 @@ public final class ReplaySession implements Closeable {
     }
 
     /** The full report begins with the events, as the live command has printed them. */
-    public int replay(RecordingFile file) throws IOException, BrokenRecordException {
+    public int replay(Path given, RecordingFile file) throws IOException, BrokenRecordException {
         RecordingReplay replay = new RecordingReplay(file, console.clock()::read);
         boolean narrates = story.isAsked() || (!console.screen().isBrief() && !files.isJson());
         if (narrates) {
@@ -169,7 +174,12 @@ public final class ReplaySession implements Closeable {
         // In JSON, suggested commands would replace a section with the key "next", such as Bitcoin's next block.
         Document data = report.withNext(ImmutableList.of());
         Document text = report.summary().isEmpty() ? report : ReplayReport.withVerdictOfRun(report, report.summary());
-        files.print(console, files.isJson() ? data : text);
+        RunResult result = run.result().run();
+        if (report.status() == Status.FAIL
+                && Files.isRegularFile(SavedFile.locate(console, given))) { // a pipe cannot be read again
+            text = text.withNext(Iterables.concat(FailureLook.commands(console, given, result), text.next()));
+        }
+        files.print(console, files.isJson() ? data : story.below(console, text, result));
         files.write(data);
         return ExitCode.OK;
     }
@@ -206,7 +216,9 @@ public final class ReplaySession implements Closeable {
                 .forEach(each -> remarks.paragraph("although", each));
         console.out().print(remarks);
         narration.print();
-        files.print(console, replay.forTerminal());
+        files.print(
+                console,
+                story.below(console, replay.forTerminal(), verification.replay().again()));
     }
 
     private void narrateUntil(long nanos) throws IOException {
