@@ -32,9 +32,6 @@ public record Origin(
     /** The first format in which a record or recording without a hash is invalid. */
     private static final int FORMAT_ALWAYS_HASHED = 3;
 
-    /** The first revision of Chord in which a removal names its key. */
-    private static final int CHORD_REMOVES_BY_KEY = 5;
-
     /** The last revision of dsim in which no live run gave its clocks their offsets. */
     private static final int WITHOUT_LIVE_OFFSETS = 17;
 
@@ -109,13 +106,7 @@ public record Origin(
 
     /** The definition of a scenario in a file of this origin, as the current format has it. */
     public String definition(String stored) {
-        String definition = DefinitionMigration.from(format, stored);
-
-        if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
-            definition = DefinitionMigration.withSharedChordValues(definition);
-        }
-        definition = DefinitionMigration.withEarlierBehaviour(definition, revisions);
-        return predatesTcpTimeout() ? DefinitionMigration.withEarlierTcpTimeout(definition) : definition;
+        return DefinitionMigration.of(stored, format, revisions, predatesTcpTimeout());
     }
 
     /** Whether the file is of a release in which scenarios could not say when connections give up. */

@@ -66,7 +66,7 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
 
     /** Whether the record is of a release that had only the simple model of TCP. */
     public boolean predatesTcpModels() {
-        return !DefinitionMigration.namesTcpModel(String.valueOf(fields.get("definition")));
+        return DefinitionMigration.lacks(String.valueOf(fields.get("definition")), "network", "tcp");
     }
 
     /** What the command line had changed in the scenario; empty if the record is of a release that did not store this. */
@@ -110,6 +110,6 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
 
     /** Whether the record has random faults, and is of a release up to 0.7.0. */
     public boolean predatesChaosEditions() {
-        return DefinitionMigration.lacksChaosEdition(String.valueOf(fields.get("definition")));
+        return DefinitionMigration.lacks(String.valueOf(fields.get("definition")), "chaos", "edition");
     }
 }

@@ -107,13 +107,15 @@ class ChordCollisionsTest {
 
     @Test
     void aStoredRingSharesValuesUnlessItHasAnotherBug() {
-        String group = "    run: chord\n    params:\n      bits: 3\n      ids: none\n%s    up: unlimited\n";
+        String group =
+                "nodes:\n  n:\n    run: chord\n    params:\n      bits: 3\n      recover: false\n%s    up: unlimited\n";
         String sharing = group.formatted("      bug: shared-value\n");
         String exercise = group.formatted("      bug: unchecked-pointer\n");
+        Map<String, Integer> revisions = Map.of("chord", 4);
 
-        assertEquals(sharing, DefinitionMigration.withSharedChordValues(group.formatted("      bug: none\n")));
-        assertEquals(sharing, DefinitionMigration.withSharedChordValues(group.formatted("")));
-        assertEquals(exercise, DefinitionMigration.withSharedChordValues(exercise));
+        assertEquals(sharing, DefinitionMigration.of(group.formatted("      bug: none\n"), 3, revisions, false));
+        assertEquals(sharing, DefinitionMigration.of(group.formatted(""), 3, revisions, false));
+        assertEquals(exercise, DefinitionMigration.of(exercise, 3, revisions, false));
     }
 
     @Test

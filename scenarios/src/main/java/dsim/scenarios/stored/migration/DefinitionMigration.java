@@ -2,8 +2,13 @@ package dsim.scenarios.stored.migration;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.scenarios.yaml.ResolvedText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.YamlText;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Migrates the resolved scenario in a record or recording. */
 public final class DefinitionMigration {
@@ -12,19 +17,8 @@ public final class DefinitionMigration {
     private static final ImmutableMap<String, String> IMPLIED =
             ImmutableMap.of("gossip-peer", "reconnect: false", "pricefeed", "any-host: true");
 
-    /** The last key that a group of programs had in release 0.2.0. */
-    private static final Pattern WITHOUT_EDITION = Pattern.compile("(?m)^    exceptions: \\w+$(?!\\n    edition:)");
-
-    private static final Pattern NETWORK = Pattern.compile("(?m)^network:$");
-
-    private static final Pattern PROGRAM = Pattern.compile("(?m)^    (python|java):");
-
-    /** The section {@code chaos} of a release up to 0.7.0. */
-    private static final Pattern CHAOS_WITHOUT_EDITION = Pattern.compile("(?m)^chaos:$(?!(?:\\n .*)*\\n  edition:)");
-
-    /** The parameters of a Chord group with a given number of bits. They end with {@code bug: none}, or predate that parameter. */
-    private static final Pattern CHORD_WITHOUT_BUG = Pattern.compile(
-            "(?m)^( {4}run: chord\n(?: {4}.*\n)*? {6}bits: \\d+\n(?: {6}(?!bug:).*\n)*)(?: {6}bug: none\n|(?! {6}))");
+    /** The first revision of Chord in which a removal names its key. */
+    private static final int CHORD_REMOVES_BY_KEY = 5;
 
     /** The parameter with which an algorithm behaves as it did before a revision. */
     private record EarlierBehaviour(String algorithm, int revision, String parameter) {}
@@ -42,67 +36,97 @@ public final class DefinitionMigration {
     private static final ImmutableMap<String, Integer> LATE_AT_ONCE =
             ImmutableMap.of("bully", 2, "chang-roberts", 2, "ring", 3);
 
-    private DefinitionMigration() {}
+    private final Tree.Mapping definition;
+    private boolean isChanged;
 
-    /** The definition that means now what the stored one meant in its format. */
-    public static String from(long format, String stored) {
-        String definition =
-                namesTcpModel(stored) ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp: simple");
-        definition = CHAOS_WITHOUT_EDITION.matcher(definition).replaceFirst("$0\n  edition: 1");
-        if (format != 1) {
-            return WITHOUT_EDITION.matcher(definition).replaceAll("$0\n    edition: 1");
+    private DefinitionMigration(Tree.Mapping definition) {
+        this.definition = definition;
+    }
+
+    /** The definition that means now what the stored definition meant. An invalid definition stays as it is. */
+    public static String of(String stored, long format, Map<String, Integer> revisions, boolean predatesTcpTimeout) {
+        return YamlText.mapping(stored)
+                .map(tree -> {
+                    DefinitionMigration migration = new DefinitionMigration(tree);
+                    migration.addEarlierMachines(predatesTcpTimeout);
+                    migration.addEarlierBehaviour(format, revisions);
+                    return migration.isChanged ? ResolvedText.of(tree) : stored;
+                })
+                .orElse(stored);
+    }
+
+    /** A definition that names no model of TCP or no edition is older than that choice, and means the first one. */
+    private void addEarlierMachines(boolean predatesTcpTimeout) {
+        List<Tree.Mapping> programs = groups().filter(group ->
+                        group.value("python").or(() -> group.value("java")).isPresent())
+                .toList();
+        programs.forEach(group -> add(group, "edition: 1"));
+        section(definition, "chaos").forEach(chaos -> add(chaos, "edition: 1"));
+        section(definition, "network").forEach(network -> add(network, "tcp: simple"));
+        if (predatesTcpTimeout && programs.isEmpty()) { // with programs, the default is still the same
+            section(definition, "network").forEach(network -> add(network, "tcp-timeout: 15s"));
         }
-        for (Map.Entry<String, String> implied : IMPLIED.entrySet()) {
-            definition = withParameter(definition, implied.getKey(), implied.getValue());
-        }
-        return definition;
     }
 
     /** Switches off the corrections that are later than the revisions of a stored run. */
-    public static String withEarlierBehaviour(String stored, Map<String, Integer> revisions) {
-        String definition = stored;
+    private void addEarlierBehaviour(long format, Map<String, Integer> revisions) {
+        if (format == 1) {
+            IMPLIED.forEach(this::addParameter);
+        }
         for (EarlierBehaviour earlier : EARLIER_BEHAVIOURS) {
             if (revisions.getOrDefault(earlier.algorithm, 0) < earlier.revision) {
-                definition = withParameter(definition, earlier.algorithm, earlier.parameter);
+                addParameter(earlier.algorithm, earlier.parameter);
             }
         }
-        for (Map.Entry<String, Integer> election : LATE_AT_ONCE.entrySet()) {
-            int revision = revisions.getOrDefault(election.getKey(), 0);
-            if (revision <= election.getValue()) {
-                definition = withParameter(
-                        definition,
-                        election.getKey(),
-                        "late-after: " + (revision == election.getValue() ? "1ns" : "never"));
+        LATE_AT_ONCE.forEach((election, atOnce) -> {
+            int revision = revisions.getOrDefault(election, 0);
+            if (revision <= atOnce) {
+                addParameter(election, "late-after: " + (revision == atOnce ? "1ns" : "never"));
             }
+        });
+        if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
+            parameters("chord").forEach(this::shareChordValues);
         }
-        return definition;
     }
 
-    /** Adds a parameter, such as {@code reconnect: false}, to each group that runs an algorithm. */
-    private static String withParameter(String stored, String algorithm, String parameter) {
-        return stored.replaceAll("(?ms)^    run: " + algorithm + "$.*?^    params:$", "$0\n      " + parameter);
+    /** Up to release 0.9.0, keys with the same identifier shared one value in a ring with a given number of bits. */
+    private void shareChordValues(Tree.Mapping params) {
+        if (params.text("bits").orElse("").matches("[0-9]+")
+                && params.text("bug").orElse("none").equals("none")) {
+            params.remove("bug");
+            add(params, "bug: shared-value");
+        }
     }
 
-    /** Adds when connections gave up before release 0.5.0, where that is not the default: in a run without programs. */
-    public static String withEarlierTcpTimeout(String stored) {
-        return PROGRAM.matcher(stored).find() ? stored : NETWORK.matcher(stored).replaceFirst("$0\n  tcp-timeout: 15s");
+    private void addParameter(String algorithm, String entry) {
+        parameters(algorithm).forEach(params -> add(params, entry));
     }
 
-    /** Lets keys with the same identifier share one value in a Chord ring with a given number of bits, as they did up to release 0.9.0. */
-    public static String withSharedChordValues(String stored) {
-        return CHORD_WITHOUT_BUG.matcher(stored).replaceAll("$1      bug: shared-value\n");
+    /** Adds an entry, such as {@code reconnect: false}, unless the mapping has its key. */
+    private void add(Tree.Mapping mapping, String entry) {
+        YamlText.mapping(entry)
+                .orElseThrow()
+                .entries()
+                .forEach((key, value) -> isChanged |= mapping.entries().putIfAbsent(key, value) == null);
     }
 
-    /** Whether a definition names its model of TCP. Definitions from releases up to 0.3.0 name no model, and mean the simple model. */
-    public static boolean namesTcpModel(String stored) {
-        return stored.lines()
-                .dropWhile(NETWORK.asPredicate().negate())
-                .skip(1)
-                .takeWhile(line -> line.startsWith(" "))
-                .anyMatch(line -> line.startsWith("  tcp:"));
+    private Stream<Tree.Mapping> groups() {
+        return definition.mappingsIn("nodes").values().stream();
     }
 
-    public static boolean lacksChaosEdition(String stored) {
-        return CHAOS_WITHOUT_EDITION.matcher(stored).find();
+    private Stream<Tree.Mapping> parameters(String algorithm) {
+        return groups().filter(group -> group.text("run").equals(Optional.of(algorithm)))
+                .flatMap(group -> section(group, "params"));
+    }
+
+    private static Stream<Tree.Mapping> section(Tree.Mapping parent, String key) {
+        return parent.value(key).orElse(null) instanceof Tree.Mapping mapping ? Stream.of(mapping) : Stream.empty();
+    }
+
+    /** Whether a stored definition has a section, but is older than one of the section's keys. */
+    public static boolean lacks(String stored, String section, String key) {
+        return YamlText.mapping(stored).stream()
+                .flatMap(tree -> section(tree, section))
+                .anyMatch(mapping -> mapping.value(key).isEmpty());
     }
 }
