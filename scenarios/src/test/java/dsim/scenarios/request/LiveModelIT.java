@@ -1,0 +1,47 @@
+package dsim.scenarios.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** A lab that passes live on loopback does not fail as its unchanged model. */
+@Tag("proof")
+class LiveModelIT {
+
+    @TempDir
+    private Path directory;
+
+    private Commands dsim() {
+        return new Commands(directory);
+    }
+
+    /** Each live run lasts for the given time. A busy machine may change its verdict, but never the law. */
+    @ParameterizedTest
+    @CsvSource({
+        "uppercase, --as-planned --for 1s", "gcd, --for 1s", "bully, --for 7s", "arbitrage, --for 3s",
+                "chord, --nodes 2 --for 4s",
+        "bitcoin, --as-planned", "gossip, --nodes 2 --for 3s", "cristian, --as-planned --for 3s", "cristian, --for 2s",
+                "berkeley, --as-planned --for 4s",
+        "ring, --as-planned", "ring, --for 1s", "torrent, --as-planned --for 1s",
+    })
+    void holdsFor(String lab, String options) {
+        String live = dsim().json("live run " + lab + " " + options + " --record live.rec")
+                .get("verdict")
+                .asString();
+
+        JsonNode model = dsim().json("run live.rec");
+
+        assertNotEquals(
+                List.of("pass", "fail"),
+                List.of(live, model.get("verdict").asString()),
+                model.get("checks").toString());
+        assertEquals(live, model.at("/comparison/0/saved").asString());
+    }
+}

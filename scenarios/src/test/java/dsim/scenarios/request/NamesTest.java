@@ -1,0 +1,98 @@
+package dsim.scenarios.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.google.common.collect.Iterables;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.registry.Lab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a name means, and what an offered command does. The oracle is the command that spells everything out. */
+class NamesTest {
+
+    @TempDir
+    private Path directory;
+
+    private Commands dsim() {
+        return new Commands(directory);
+    }
+
+    @Test
+    void aShortNameIsTheLastChoice() throws IOException {
+        assertEquals(dsim().digest("run cristian-lab"), dsim().digest("run cristian"));
+        for (Lab lab : Lab.ALL) {
+            assertEquals(
+                    lab.scenario(),
+                    Resolver.forReading(Shell.in(directory).console())
+                            .scenario(lab.name())
+                            .read()
+                            .orThrow()
+                            .name());
+        }
+
+        Files.writeString(directory.resolve("cristian"), "stop: {at: 1s}\nnodes: {p: {run: bully}}");
+        assertEquals("cristian", dsim().json("run cristian").get("scenario").asString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cristian, serve clock",
+        "bully, serve gcd",
+        "arbitrage, serve pricefeed",
+        "torrent, serve tracker",
+        "gossip, live gossip-seed"
+    })
+    void aShortNameStartsTheServer(String lab, String command) {
+        assertEquals(dsim().run(command + " --help"), dsim().run("serve " + lab + " --help"));
+    }
+
+    @Test
+    void eachCommandSaysWhichOfTwoMeaningsItTakes() {
+        String name = "ring-process-five-starts";
+        String shipped = dsim().digest("run " + name);
+        assertEquals(
+                "",
+                dsim().run("run " + name + " --seed 9 --latency 1ms --out " + name)
+                        .err());
+
+        assertEquals(shipped, dsim().digest("run " + name));
+        assertNotEquals(shipped, dsim().digest("run ./" + name));
+        dsim().run("run " + name).assertSays(ExitCode.OK, "./" + name);
+        dsim().run("diff " + name + " ./" + name).assertSays(ExitCode.OK, "--out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--duration 10s, --until 10s",
+        "--duration=10s --peers 4, --until 10s --nodes 4",
+        "--restart p3@30s, --crash p3@30s+1s",
+        "--restart p3@30s+4s, --crash p3@30s+4s",
+        "--crash p3@30s --restart p3@34s, --crash p3@30s+4s",
+        "--restart 34s --crash=p3@30s, --crash p3@30s+4s",
+    })
+    void anOfferedCommandDoesWhatWasAsked(String wish, String meaning) {
+        String offer = Iterables.getOnlyElement(dsim().offers("run bully-leader-crash " + wish));
+
+        assertFalse(offer.contains("--set"), offer);
+        assertEquals(dsim().digest("run bully-leader-crash " + meaning), dsim().digest(offer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "--latency 5ms, --set network.latency=5ms"})
+    void theOfferedAnimationShowsTheRequestedRun(String change, String setting) throws IOException {
+        dsim().offers("run ring --svg ring.svg " + change).forEach(dsim()::run);
+
+        assertEquals(
+                dsim().run("export ring --format animation " + setting).out(),
+                Files.readString(directory.resolve("ring.svg")));
+    }
+}

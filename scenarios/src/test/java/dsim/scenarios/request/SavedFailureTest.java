@@ -1,0 +1,92 @@
+package dsim.scenarios.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+
+/** Looking into a saved run. In this seed, a lost probe causes a failure. The oracle is the event log. */
+class SavedFailureTest {
+
+    private static final String FAILING = "run bully-leader-crash --seed 10152 --out saved --log json";
+
+    @TempDir
+    private Path directory;
+
+    private Commands dsim() {
+        return new Commands(directory);
+    }
+
+    @Test
+    void aHuntBeginsWithTheSeedOfTheRecord() {
+        dsim().run(FAILING).assertSays(ExitCode.FAILED);
+
+        dsim().run("hunt saved --no-shrink").assertSays(ExitCode.FAILED);
+        assertTrue(Files.exists(directory.resolve("hunt-bully-leader-crash-10152.yaml")));
+        dsim().run("hunt saved --seeds 1..2").assertSays(ExitCode.OK);
+    }
+
+    @Test
+    void aStoryTellsEachLossOfItsNode() throws IOException {
+        dsim().run(FAILING);
+        long lost = Files.readAllLines(directory.resolve("saved/events.jsonl")).stream()
+                .map(new ObjectMapper()::readTree)
+                .filter(event -> event.path("reason").asString("").equals("loss"))
+                .filter(event -> List.of(
+                                event.get("node").asString(), event.get("peer").asString())
+                        .contains("p6"))
+                .count();
+
+        String story = dsim().run("replay saved --node p6 --brief").out();
+
+        assertTrue(lost > 2);
+        assertEquals(lost, story.lines().filter(line -> line.contains("(loss)")).count());
+        assertTrue(story.substring(story.indexOf("further routine")).lines().count() < 16, story);
+    }
+
+    @Test
+    void theNextCommandsShowTheFailure() {
+        dsim().run(FAILING);
+
+        List<String> next = dsim().run("replay saved --brief")
+                .out()
+                .lines()
+                .filter(line -> line.contains("dsim replay"))
+                .map(line -> line.substring(line.indexOf("replay")))
+                .toList();
+
+        assertEquals(2, next.size());
+        assertFalse(dsim().json(next.get(0)).required("failed").isEmpty());
+        dsim().run(next.get(1)).assertSays(ExitCode.OK, "receives");
+    }
+
+    @Test
+    void theDetailsOfAMomentListEveryNode() {
+        dsim().run("run bully-leader-crash --nodes 16 --until 2s --out saved");
+
+        assertEquals(
+                16,
+                dsim().run("replay saved --until 1s --details")
+                        .out()
+                        .lines()
+                        .filter(line -> line.matches(" +p[0-9]+ +running.*"))
+                        .count());
+    }
+
+    @Test
+    void aDiffNamesBothRunsTheirSpansAndTheirSettings() {
+        dsim().run("run bully-leader-crash --out calm");
+        dsim().run("run calm --crash p1@44s --out rough");
+
+        dsim().run("diff calm rough --brief")
+                .assertSays(ExitCode.DIVERGED, "A: calm", "B: rough", "45.000 s and 89.000 s", "faults[2]", "stop.at");
+    }
+}
