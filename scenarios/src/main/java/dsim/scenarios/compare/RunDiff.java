@@ -82,7 +82,7 @@ public final class RunDiff {
         }
 
         Span span() {
-            return run.isLive() ? Span.ofLive(result) : Span.of(result);
+            return Span.of(result);
         }
 
         String digest() {

@@ -66,7 +66,8 @@ public final class SavedComparison {
         } else if (request.source() instanceof RecordingSource recording && !request.isChanged()) {
             comparison.compareWithLive(recording.model().live());
         } else {
-            comparison.compareWithUnchanged("the unchanged model");
+            comparison.compareWithUnchanged(
+                    "the unchanged model", Span.runBeside(now, request.unchangedFor(comparison.end()), interruption));
         }
         return comparison::addTo;
     }
@@ -76,30 +77,33 @@ public final class SavedComparison {
         addTable(
                 "the live run",
                 "live run",
-                Span.ofLive(live),
+                Span.of(live),
                 results,
                 ComparedMetrics.of(now, results, resultsNow).ofRecording(live.scenario(), now.scenario()));
     }
 
-    private RunResult compareWithUnchanged(String name) {
-        RunResult unchanged =
-                ScenarioRun.evaluate(request.unchangedUntil(Duration.ofNanos(now.virtualNanos())), interruption);
+    private Duration end() {
+        return Duration.ofNanos(now.virtualNanos());
+    }
+
+    private void compareWithUnchanged(String name, RunResult unchanged) {
         Results results = Results.of(unchanged);
         addTable(name, "unchanged", Span.of(unchanged), results, ComparedMetrics.of(now, results, resultsNow));
-        return unchanged;
     }
 
     /** The stored numbers serve only if they cover the same time, and if dsim still measures them in the same way. */
     private void compare(RecordedRun saved) {
         Results stored = saved.stored().results();
-        Span span = Span.of(saved.scenario(), (long)
-                stored.number(Results.Key.of("virtualNanos")).orElse(0));
+        Span span =
+                new Span((long) stored.number(Results.Key.of("virtualNanos")).orElse(0));
         boolean isCorrected =
                 !saved.stored().origin().corrections(saved.scenario()).isEmpty();
         boolean isSame = saved.record().digest().equals(now.digest());
         Optional<RunResult> unchanged = Optional.empty();
-        if (!span.isLike(Span.of(now))) {
-            unchanged = Optional.of(compareWithUnchanged("the saved scenario"));
+        if (!span.suits(now)) {
+            unchanged =
+                    Optional.of(ScenarioRun.evaluate(request.unchangedFor(end()).until(end()), interruption));
+            compareWithUnchanged("the saved scenario", unchanged.get());
         } else if (!isSame && isCorrected && request.isChanged()) {
             compareWithRecord(Results.of(ScenarioRun.evaluate(saved.scenario(), interruption)), span);
         } else if (!isSame || !stored.changedIn(resultsNow).isEmpty()) {

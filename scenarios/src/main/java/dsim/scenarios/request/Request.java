@@ -66,15 +66,11 @@ public record Request(RequestReader reader, RunSource source, Overrides override
      * The unchanged scenario, to be compared with a run of this request that has ended at a time. It gets this request's edits of the end,
      * because random faults and requests spread over the whole run.
      */
-    public Scenario unchangedUntil(Duration end) {
+    public Scenario unchangedFor(Duration end) {
         Request same = unchanged().withEnd(Optional.of(FaultPlan.text(end)));
         List<Edit> ofEnd =
                 edits().stream().filter(edit -> edit.isWithin("stop")).toList();
-        return same.with(ofEnd)
-                .read()
-                .scenario()
-                .orElseGet(() -> same.read().orThrow())
-                .until(end);
+        return same.with(ofEnd).read().scenario().orElseGet(() -> same.read().orThrow());
     }
 
     public boolean isChanged() {

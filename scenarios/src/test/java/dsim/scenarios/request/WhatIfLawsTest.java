@@ -87,7 +87,7 @@ class WhatIfLawsTest {
     @ParameterizedTest
     @MethodSource("dsim.scenarios.registry.Lab#scenarios")
     void twoStepsEqualOneStepInEveryLab(String lab) throws IOException {
-        Group group = Collections.max(scenario(lab).groups(), Comparator.comparingInt(Group::size));
+        Group group = Collections.max(scenario(lab).groups().reverse(), Comparator.comparingInt(Group::size));
         String node = group.count().isPresent() ? group.addresses().get(0).host() : group.name();
         List<String> options = Lists.newArrayList(
                 "--nodes " + group.name() + "=" + Math.min(group.size() + 1, 9),
@@ -102,6 +102,16 @@ class WhatIfLawsTest {
         Files.delete(directory.resolve("own.yaml"));
 
         assertSameRun(whole, dsim().json("run saved " + String.join(" ", options.subList(3, 5))), options.toString());
+    }
+
+    /** An election in a ring costs the same messages on any network, so the slower election must not be cut off. */
+    @Test
+    void aRunThatFinishesSoonerIsComparedWithTheWholeSavedRun() {
+        dsim().run("run ring-process-five-starts --latency 100ms --out saved");
+
+        JsonNode messages = dsim().json("run saved --latency 1ms").at("/comparison/1");
+
+        assertEquals(messages.required("now"), messages.get("saved"));
     }
 
     @Test
@@ -175,7 +185,7 @@ class WhatIfLawsTest {
                 "--crash p2@20s",
                 "--partition p2@20s+5s",
                 "--nodes 4 --until 20s",
-                "--loss 5% --set stop.at=100s",
+                "--loss 9% --set stop.at=100s",
                 "--latency 1s"
             })
     void bothComparedRunsHaveTheSameEnd(String change) {

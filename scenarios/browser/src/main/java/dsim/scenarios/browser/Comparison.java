@@ -7,9 +7,7 @@ import dsim.document.Value;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunTimeline.Span;
-import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceSink;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,12 +24,10 @@ final class Comparison {
 
     /** The main numbers are the metrics that the scenario measures, the first metrics of its algorithms, and the number of messages. */
     static Table of(Scenario original, RunResult changed, TraceSink progress) {
-        Span span = Span.of(changed);
-        RunResult unchanged = ScenarioRun.evaluate(
-                span.isEndless() ? original : original.until(Duration.ofNanos(span.nanos())), progress);
+        RunResult unchanged = Span.runBeside(changed, original, progress);
         Table.Columns<Row> table = Table.of(
                         "", "", List.of(new Row("unchanged", unchanged), new Row("changed", changed)))
-                .words("", "run, " + Span.of(unchanged).beside(span), Row::name)
+                .words("", "run, " + Span.of(unchanged).beside(Span.of(changed)), Row::name)
                 .words("", "verdict", row -> row.run().outcome().toString());
         Stream<String> own = candidates(unchanged.scenario())
                 .filter(name ->

@@ -119,10 +119,9 @@ final class OptionSuggester {
     /** Joins {@code --crash p3@5s} and a later {@code --restart p3@15s} or {@code --restart 15s} to {@code --crash p3@5s+10s}. */
     private static List<String> withRestartsInCrashes(List<String> arguments) {
         List<String> words = new ArrayList<>(arguments);
-        List<String> unseen = new ArrayList<>(arguments);
+
         String flag = ShortOption.CRASH.flag();
-        for (Optional<String> next; (next = Spellings.take(unseen, flag, any -> true)).isPresent(); ) {
-            String crash = next.get();
+        for (String crash : values(arguments, flag)) {
             Optional<String> outage = Spellings.take(
                             words, RESTART, restart -> outage(crash, restart).isPresent())
                     .flatMap(restart -> outage(crash, restart));
@@ -132,6 +131,14 @@ final class OptionSuggester {
             }
         }
         return words;
+    }
+
+    private static List<String> values(List<String> arguments, String option) {
+        List<String> unseen = new ArrayList<>(arguments);
+        return Stream.generate(() -> Spellings.take(unseen, option, any -> true))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .toList();
     }
 
     /** The value of {@code --crash} that ends with a restart; empty if the restart is of other nodes, or not later. */
