@@ -16,7 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The file {@code run.json} of any release.
+ * The file {@code run.json} of any release. Beside the results of the run, it has these fields:
+ *
+ * <ul>
+ *   <li>{@code format}, {@code dsim}, {@code build} and {@code revisions}: see {@link Origin}.
+ *   <li>{@code definition}: the scenario as YAML, with all defaults.
+ *   <li>{@code overrides} and {@code setAside}: the changes, and the checks that they have removed; absent if there are none.
+ *   <li>{@code history}: see {@link EditHistory}.
+ *   <li>{@code untilNanos}: the value of {@code --until}, or null.
+ *   <li>{@code marks}: the digest's {@code states}, in 16 hexadecimal digits each, after every {@code interval} events.
+ *   <li>{@code sha256}: the hash of the file, computed while this field is still empty.
+ * </ul>
  *
  * @param text the content of the file
  * @param fields its fields under their current names

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  * Removes the random faults from a scenario, and keeps only the checks whose deadlines the random faults may move. A {@link Judgement} runs
  * this plan. The record contains no scenario, so that it can be sent to a cluster.
  *
+ * <p>The run judges only exceptions and deadlines. It judges {@code after: calm}, {@code finally} and an {@code eventually} without
+ * {@code within} only if there are planned faults.
+ *
  * @param positions the positions of the deadlines among the checks of the whole scenario; empty if the plan needs no run of its own
  * @param settings the values of {@code --set} that remove the random faults
  * @param needsEvidence whether a vacuous check counts. It does not count if the check or a planned fault may depend on the random faults
