@@ -33,7 +33,7 @@ public final class Digest implements TraceSink {
 
     private long fingerprint;
 
-    /** The type of that message and its schema. */
+    /** The latest type whose messages the digest covers as they are, and its schema. */
     private Class<?> type = String.class;
 
     private Schema schema = Schema.of(String.class);
@@ -109,15 +109,21 @@ public final class Digest implements TraceSink {
 
     private long fingerprintOfMessage(Object message) {
         if (message != lastMessage) {
-            Object covered = message instanceof Extended extended ? extended.earlierForm() : Digested.of(message);
-            if (covered.getClass() != type) {
-                type = covered.getClass();
-                schema = Schema.of(type);
-            }
+            fingerprint = message.getClass() == type ? schema.fingerprint(message) : fingerprintOfOtherType(message);
             lastMessage = message;
-            fingerprint = schema.fingerprint(covered);
         }
         return fingerprint;
+    }
+
+    /** Kept off the usual path, because the JVM is slow to find that an object does not implement an interface. */
+    private long fingerprintOfOtherType(Object message) {
+        if (message instanceof Extended extended) {
+            return Schema.fingerprintOf(extended.earlierForm());
+        }
+        Object covered = Digested.of(message);
+        schema = Schema.of(covered.getClass());
+        type = covered.getClass();
+        return schema.fingerprint(covered);
     }
 
     private void addCheckpoint() {
