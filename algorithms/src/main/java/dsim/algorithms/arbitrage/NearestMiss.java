@@ -107,7 +107,7 @@ final class NearestMiss implements TraceSink {
                         "bestTriangle",
                         "The best triangle over time",
                         Axis.linear("time [s]"),
-                        Axis.linear("result before fees [%]"))
+                        Axis.linear("result before fees [%]").holding(0, 0))
                 .with(Series.points(
                         "best triangle within " + intervalSeconds + " s",
                         results.keySet().stream()
