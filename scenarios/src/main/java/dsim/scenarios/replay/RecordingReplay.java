@@ -82,11 +82,7 @@ public final class RecordingReplay {
     }
 
     private static Answer answer(LiveReplayRun replay) {
-        return Answer.of(
-                replay.brokenOff().isPresent()
-                        ? "The recording is truncated; the replay of its " + Numbers.counted(replay.steps(), "step")
-                                + " is identical."
-                        : "The replay is identical: all " + Numbers.grouped(replay.steps())
-                                + " steps have their recorded effects.");
+        return Answer.of("The replay is identical: all " + Numbers.grouped(replay.steps())
+                + " steps have their recorded effects.");
     }
 }

@@ -76,7 +76,7 @@ class RecordingIT {
 
         assertEquals(ExitCode.OK, said.exitCode(), said.out() + said.err());
         assertTrue(said.out().contains("note      the recording is truncated in line "), said.out());
-        said.assertSays(ExitCode.OK, "The recording is truncated; the replay of its ");
+        said.assertSays(ExitCode.OK, "only the recorded part", "The replay is identical");
     }
 
     @Test
