@@ -38,6 +38,7 @@ final class Delays implements ReportObserver {
 
     static final Aggregate<Delays> OF_RUN = new Aggregate<>(Delays::new);
 
+    /** With more cycles, the short answer only counts them: the first few would not be typical. */
     private static final int SHOWN_MAX = 6;
 
     private enum Outcome {
@@ -194,7 +195,7 @@ final class Delays implements ReportObserver {
                                 + " had arrived. To wait for them, set a later end with --until.",
                 delays.getCount() == 0 ? "" : "The line delayed the reports by " + range(delays) + ".",
                 all.size() > SHOWN_MAX ? "Add --details to see all cycles." : "");
-        return ImmutableList.of(table(all), answer.showing(table(all.subList(0, Math.min(all.size(), SHOWN_MAX)))));
+        return ImmutableList.of(table(all), all.size() > SHOWN_MAX ? answer : answer.showing(table(all)));
     }
 
     private static String range(LongSummaryStatistics nanos) {

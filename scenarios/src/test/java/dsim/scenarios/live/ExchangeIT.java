@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -289,6 +290,28 @@ class ExchangeIT {
 
             assertEquals(3, report.getObject("market").getInt("pairs"));
             assertTrue(report.get("next").toString().contains("run x.rec --latency 150ms --fee 0%"));
+        }
+    }
+
+    /** In an ordinary market, many short cycles pay before fees, and none after them. */
+    @Test
+    void showsOnOneScreenWhatASlowerLineCosts() throws Exception {
+        try (Running run = kraken("--fee 2%")) {
+            Client client = publishCycle();
+            for (int cycle = 2; cycle <= 20; cycle++) {
+                ticker(client, "ETH/BTC", 0.05, 0.0501);
+                ticker(client, "ETH/BTC", 0.052, 0.0521);
+            }
+            ticker(client, "ETH/BTC", 0.052, 7);
+            finish(run, "ask 7", 0);
+        }
+
+        for (String fee : List.of("2%", "0%")) {
+            Shell.Said said =
+                    Shell.in(directory).run("run", "x.rec", "--latency=150ms", "--until=5min", "--brief", "--fee", fee);
+
+            said.assertSays(0, fee.equals("0%") ? "20 chances" : "--fee 0%");
+            assertTrue((said.err() + said.out()).lines().count() <= 24, said.out());
         }
     }
 
