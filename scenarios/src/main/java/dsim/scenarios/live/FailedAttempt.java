@@ -10,41 +10,54 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Recognizes the recording of a run that has ended without hearing from anybody. The next attempt may replace such a recording. */
 public final class FailedAttempt {
 
     private FailedAttempt() {}
 
-    /** Whether a file contains a failed attempt at the same command or scenario. An unfinished recording may still be in use. */
-    public static boolean isIn(Path file, LivePlan plan, Build reader) {
+    /**
+     * Whether a file contains a failed attempt at the same command or scenario. An unfinished recording may still be in use.
+     *
+     * <p>A scenario may be complete without any message. So its run counts as a failed attempt only if it has nodes in other processes, or if
+     * one of its calls has failed.
+     *
+     * @param isOfCommand whether a recording comes from an algorithm's command, and not from {@code live run}
+     */
+    public static boolean isIn(Path file, LivePlan plan, Build reader, Predicate<Recording> isOfCommand) {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
         try (Reader text = Files.newBufferedReader(file)) {
             RecordLines lines = new RecordLines(text);
-            return Recording.parse(lines.first(), reader).plan().name().equals(plan.name()) && endsWithoutData(lines);
+            Recording header = Recording.parse(lines.first(), reader);
+            return header.plan().name().equals(plan.name())
+                    && endsWithoutData(
+                            lines,
+                            isOfCommand.test(header)
+                                    || header.plan().placement().isPresent());
         } catch (BrokenRecordException | IOException e) {
             return false;
         }
     }
 
-    private static boolean endsWithoutData(RecordLines lines) throws BrokenRecordException, IOException {
+    private static boolean endsWithoutData(RecordLines lines, boolean needsOthers)
+            throws BrokenRecordException, IOException {
+        boolean hasFailedCall = false;
         for (Optional<Map<?, ?>> line = lines.next(); line.isPresent(); line = lines.next()) {
             if (line.get().containsKey("ended")) {
-                return lines.next().isEmpty();
-            } else if (!needsNobody(StepJson.read(line.get()).input())) {
+                return (needsOthers || hasFailedCall) && lines.next().isEmpty();
+            }
+            Input input = StepJson.read(line.get()).input();
+            if (input instanceof Input.Unsent || input instanceof Input.Ended) {
+                hasFailedCall = true;
+            } else if (!(input instanceof Input.Start
+                    || input instanceof Input.Timer
+                    || input instanceof Input.Stored)) {
                 return false;
             }
         }
         return false;
-    }
-
-    private static boolean needsNobody(Input input) {
-        return input instanceof Input.Start
-                || input instanceof Input.Timer
-                || input instanceof Input.Stored
-                || input instanceof Input.Unsent
-                || input instanceof Input.Ended;
     }
 }

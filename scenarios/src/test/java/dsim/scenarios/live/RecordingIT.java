@@ -186,4 +186,17 @@ class RecordingIT {
 
         assertEquals(recorded, Files.readString(directory.resolve("few.rec")));
     }
+
+    /** A single node receives nothing, but its run is complete. */
+    @Test
+    void isNotReplacedIfItsScenarioNeededNobody() throws IOException {
+        Files.writeString(directory.resolve("alone.yaml"), "{stop: {at: 1ms}, nodes: {p: {run: bully, count: 1}}}");
+        String[] command = {"live", "run", "alone.yaml", "--record", "alone.rec"};
+        Shell.in(directory).run(command).assertSays(ExitCode.OK);
+        String first = Files.readString(directory.resolve("alone.rec"));
+
+        Shell.in(directory).run(command).assertSays(ExitCode.USAGE);
+
+        assertEquals(first, Files.readString(directory.resolve("alone.rec")));
+    }
 }

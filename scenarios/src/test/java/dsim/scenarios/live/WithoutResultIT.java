@@ -88,6 +88,22 @@ class WithoutResultIT {
     }
 
     @Test
+    void canRepeatAScenarioWhoseServerHangsUp() throws IOException {
+        try (ServerSocket server = server()) {
+            Files.writeString(
+                    directory.resolve("x.yaml"),
+                    "{stop: {at: 5min}, nodes: {c: {run: cristian, params: {dialect: text, answer-within: 5min, server: '127.0.0.1:"
+                            + server.getLocalPort() + "'}}}}");
+            try (Running first = Shell.in(directory).start(words("run x.yaml --record x.rec", server))) {
+                server.accept().close();
+                first.records(directory.resolve("x.rec"), "\"ended\"");
+            }
+
+            live("run x.yaml --for 1ms --record x.rec", server).assertSays(ExitCode.OK);
+        }
+    }
+
+    @Test
     void leaveNoRecordingIfThePortIsTaken() throws IOException {
         try (ServerSocket taken = server()) {
             live("gossip-seed --listen SERVER --record x.rec", taken).assertSays(ExitCode.UNREACHABLE);

@@ -6,6 +6,8 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.live.FailedAttempt;
 import dsim.scenarios.live.LivePlan;
 import dsim.scenarios.live.Recorder;
+import dsim.scenarios.live.Recording;
+import dsim.scenarios.replay.RecordedMode;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.workspace.IoErrors;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -64,7 +67,9 @@ public final class LiveOptions {
             try {
                 Path path = console.directory().resolve(file);
                 Build build = console.build();
-                if (FailedAttempt.isIn(path, plan, build) && !ResultFile.isReadOnly(path)) {
+                Predicate<Recording> isOfCommand =
+                        header -> RecordedMode.of(console, header).isPresent();
+                if (FailedAttempt.isIn(path, plan, build, isOfCommand) && !ResultFile.isReadOnly(path)) {
                     Files.delete(path);
                     console.report("replacing '" + file + "', the recording of an attempt that reached nobody");
                 }
