@@ -72,11 +72,14 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
 
     private long foundNanos;
 
+    /** Whether the exchange's next prices decide if the latest find was in time. */
+    private boolean isUndecided;
+
     ArbitrageAppearances(Deployment<ArbitrageConfig> run) {
         finder = run.nodes().stream().findFirst().orElse(TraceEvent.noNode());
         for (Deployment.NodeGroup<ArbitrageConfig> group : run.groups()) {
             if (group.config().isOnExchange()) {
-                group.nodes().forEach(node -> chances.put(node, new Chances(node, group.config())));
+                group.nodes().forEach(node -> chances.put(node, new Chances(node, group.config(), run.others())));
             }
         }
     }
@@ -116,8 +119,10 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
             return ring;
         } else if (subject instanceof CycleRepriced cycle && node.equals(finder) && isProfitable(cycle.cycle())) {
             return show(cycle.cycle(), Status.PROFITABLE);
+        } else if (isUndecided && subject instanceof MarketMoved) {
+            return decide(latest.orElseThrow(), event);
         } else if (status == Status.PROFITABLE && endsLatest(event)) {
-            return onEnded(latest.orElseThrow(), event);
+            return show(latest.orElseThrow(), Status.OVER);
         } else if (subject instanceof QuotesReceived quotes && quotes.inForce() + quotes.stale() > 0) {
             return ImmutableMap.of(
                     node,
@@ -137,8 +142,10 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
     private Map<Address, Appearance> onFound(Address node, Cycle cycle, long nanos) {
         Optional<MarketHistory.Window> window = chancesOf(node).flatMap(own -> own.windowOf(cycle));
         Optional<Long> end = window.flatMap(MarketHistory.Window::toNanos);
+        isUndecided = end.isEmpty()
+                && chancesOf(node).filter(own -> own.isMoveDue(nanos)).isPresent();
         String outcome = end.map(at -> ", too late: it ended " + Numbers.seconds((nanos - at) / 1e9) + " ago")
-                .orElse(window.isPresent() ? ", in time" : "");
+                .orElse(window.isPresent() && !isUndecided ? ", in time" : "");
         String find = node.host() + " finds " + describe(cycle) + outcome;
         String news = isProfitable(cycle) ? "" : find;
         found.merge(node, 1, Integer::sum);
@@ -149,12 +156,14 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
         return changed;
     }
 
-    private Map<Address, Appearance> onEnded(Cycle cycle, TraceEvent event) {
-        if (event.timeNanos() > foundNanos || event.node().equals(finder)) {
-            return show(cycle, Status.OVER);
-        }
-        Map<Address, Appearance> ring = show(cycle, Status.TOO_LATE);
-        ring.put(CYCLE, arrows(cycle, status).step("but the cycle ends at this very instant, so the find is too late"));
+    private Map<Address, Appearance> decide(Cycle cycle, TraceEvent move) {
+        isUndecided = false;
+        Status ended = move.timeNanos() == foundNanos ? Status.TOO_LATE : Status.OVER;
+        Map<Address, Appearance> ring = show(cycle, endsLatest(move) ? ended : status);
+        String news = status == Status.TOO_LATE
+                ? "the cycle ends at this very instant, so the find is too late"
+                : "the find was in time";
+        ring.put(CYCLE, arrows(cycle, status).step(news).news(news));
         return ring;
     }
 

@@ -1,12 +1,15 @@
 package dsim.algorithms.arbitrage;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithms.arbitrage.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.MarketHistory.Find;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
+import dsim.algorithms.arbitrage.exchange.PriceScript;
+import dsim.algorithms.arbitrage.exchange.SimulatedExchange;
 import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
 import dsim.trace.TraceEvent;
 import java.util.ArrayDeque;
@@ -32,6 +35,7 @@ final class Chances {
     private final Address detector;
     private final Optional<Address> exchange;
     private final MarketHistory market;
+    private final Iterable<SimulatedExchange.Config> exchanges;
     private final Map<String, Find> payingByRoute = new LinkedHashMap<>();
     private final Queue<Ended> ended = new ArrayDeque<>();
     private final Set<Beginning> seen = new HashSet<>();
@@ -39,10 +43,11 @@ final class Chances {
     private int receivedRow;
     private boolean isDown = true;
 
-    Chances(Address detector, ArbitrageConfig config) {
+    Chances(Address detector, ArbitrageConfig config, List<Record> otherConfigs) {
         this.detector = detector;
         this.exchange = config.feed();
         this.market = new MarketHistory(config);
+        this.exchanges = Iterables.filter(otherConfigs, SimulatedExchange.Config.class);
     }
 
     /** Follows an event, and returns the unseen cycles whose prices can now no longer reach the detector. */
@@ -95,6 +100,19 @@ final class Chances {
     /** When a cycle that the detector has just found paid on the exchange. Empty if the exchange is not part of the run. */
     Optional<MarketHistory.Window> windowOf(Cycle cycle) {
         return publishedRow == 0 ? Optional.empty() : Optional.of(market.windowOf(new Find(cycle, receivedRow)));
+    }
+
+    /** Whether a script's next prices are due at this instant. They may still end a cycle that was found at the same instant. */
+    boolean isMoveDue(long nanos) {
+        return Iterables.any(exchanges, config -> {
+            List<PriceScript.Row> rows = config.script().rows();
+            if (publishedRow == 0 || publishedRow >= rows.size()) {
+                return false;
+            }
+            long gapMicros =
+                    rows.get(publishedRow).micros() - rows.get(publishedRow - 1).micros();
+            return market.nanosOf(publishedRow) + 1000 * gapMicros == nanos;
+        });
     }
 
     /** Whether the exchange's latest prices are known to make a cycle unprofitable. */
