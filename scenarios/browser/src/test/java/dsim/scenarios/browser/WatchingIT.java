@@ -1,6 +1,7 @@
 package dsim.scenarios.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -38,11 +39,13 @@ class WatchingIT extends WithVisitor {
     void theOpeningElectionRecoversFromTheFirstClick() throws IOException, InterruptedException {
         open("playground");
         watch("''");
+        String crashed = visitor.read("drawn()." + LEADER + ".name");
 
         clickLeader();
 
         assertEquals("verdict good", visitor.read("$('.verdict').className"));
-        assertEquals(1, watch("drawn()." + LEADER + "?.name").lines().count());
+        watch("''");
+        assertNotEquals(crashed, visitor.read("drawn()." + LEADER + ".name"));
         assertEquals(1, visitor.number("drawn().nodes.filter(node => node.outage).length"));
         visitor.photograph("first-click");
         assertEquals("true", visitor.read(FITS));
