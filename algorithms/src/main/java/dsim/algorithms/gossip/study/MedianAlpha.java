@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The median of the discrete fits of single overlays. It settles with more seeds, unlike one fit of all their degrees together: with many
@@ -59,6 +60,24 @@ record MedianAlpha(double median, Optional<Double> spread, Tally degrees, PowerL
     /** The test of the median overlay; empty if it was skipped, or if the tail is too short for it to mean anything. */
     Optional<Bootstrap> test() {
         return study.bootstrap().filter(any -> study.finding() != PowerLawStudy.Finding.NOT_ENOUGH_DATA);
+    }
+
+    /**
+     * Whether an exponential law fits the median overlay reliably better than a power law. The tail alone is mostly too short to tell, so
+     * this compares all degrees. But a single peer with fewer links than the others spoils that fit of the power law. So the result must
+     * also hold from the most frequent degree up.
+     */
+    boolean isExponential() {
+        int mode = IntStream.range(degrees.indexOf(1), degrees.distinct() - 1) // a fit needs two different degrees
+                .boxed()
+                .max(Comparator.comparingLong(degrees::count))
+                .orElseThrow();
+        PowerLawFit fromMode = PowerLawFit.from(Scale.DISCRETE, degrees, degrees.value(mode));
+        return study.whole().exponential().favoursAlternative()
+                && PowerLawStudy.of(degrees, fromMode, Optional.empty())
+                        .tail()
+                        .exponential()
+                        .favoursAlternative();
     }
 
     /** Such as {@code 2.52 ± 0.31}. */

@@ -2,7 +2,6 @@ package dsim.algorithms.gossip.study;
 
 import dsim.document.Numbers;
 import dsim.reports.stats.Bootstrap;
-import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.wording.PValue;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -15,9 +14,6 @@ import java.util.OptionalDouble;
  * @param theory the exponent of an infinitely large overlay, if theory has one
  */
 record QuotedAlpha(String name, OverlayFits fits, boolean isUsual, OptionalDouble theory) {
-
-    /** Vuong's z of the tail must be below this. A few in a thousand small preferential overlays have a z just below 0. */
-    private static final double EXPONENTIAL_Z_MAX = -0.5;
 
     /** The answer to the question whether the degrees follow a power law. */
     enum Conclusion {
@@ -56,22 +52,15 @@ record QuotedAlpha(String name, OverlayFits fits, boolean isUsual, OptionalDoubl
         return switch (fits.shape()) {
             case EVEN -> Conclusion.EVEN;
             case CAPPED -> Conclusion.CAPPED;
-            case OPEN -> fits.alpha().map(alpha -> conclusion(alpha.study())).orElse(Conclusion.TOO_SMALL);
+            case OPEN -> fits.alpha().map(this::conclusion).orElse(Conclusion.TOO_SMALL);
         };
     }
 
-    /**
-     * The tail alone rarely tells an exponential law from a power law reliably. All degrees together do, but a single peer with fewer
-     * links than the others spoils that fit. So the tail has to lean towards the exponential law too.
-     */
-    private Conclusion conclusion(PowerLawStudy study) {
-        boolean isExponential = theory.isEmpty()
-                && study.whole().exponential().favoursAlternative()
-                && study.tail().exponential().z() < EXPONENTIAL_Z_MAX;
-        return switch (study.finding()) {
+    private Conclusion conclusion(MedianAlpha alpha) {
+        return switch (alpha.study().finding()) {
             case POWER_LAW -> Conclusion.POWER_LAW;
             case REJECTED -> theory.isPresent() ? Conclusion.APPROXIMATE : Conclusion.REJECTED;
-            case UNDECIDED -> isExponential ? Conclusion.EXPONENTIAL : Conclusion.UNDECIDED;
+            case UNDECIDED -> theory.isEmpty() && alpha.isExponential() ? Conclusion.EXPONENTIAL : Conclusion.UNDECIDED;
             case NOT_ENOUGH_DATA -> Conclusion.TOO_SMALL;
             case UNTESTED -> Conclusion.UNTESTED;
         };

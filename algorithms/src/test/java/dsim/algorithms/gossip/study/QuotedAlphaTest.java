@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few weak peers do not make a preferential overlay exponential. Use {@code -Dseed} for other overlays. */
 @Tag("proof")
@@ -34,7 +33,7 @@ class QuotedAlphaTest {
     private final Random random = new Random(Long.getLong("seed", 1));
 
     @ParameterizedTest
-    @CsvSource({"100, ADD_LEAF", "100, REMOVE_PEERS", "1000, ADD_LEAF"})
+    @CsvSource({"100, ADD_LEAF", "100, REMOVE_PEERS", "1000, ADD_LEAF", "1000, REMOVE_PEERS"})
     void callsAtMostOneInAHundredPreferentialOverlaysExponential(int peers, Change change) {
         long wrong = exponential(peers, /* isPreferential= */ true, change);
 
@@ -42,9 +41,11 @@ class QuotedAlphaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {100, 1000})
-    void stillRecognizesUniformOverlays(int peers) {
-        assertTrue(exponential(peers, /* isPreferential= */ false, Change.NONE) > 0);
+    @CsvSource({"100, 5", "1000, 55"})
+    void stillRecognizesUniformOverlays(int peers, int least) {
+        long right = exponential(peers, /* isPreferential= */ false, Change.NONE);
+
+        assertTrue(right >= least, right + " of " + OVERLAYS);
     }
 
     /** Without the bootstrap, no overlay is rejected first, so this counts every overlay that could be called exponential. */
