@@ -32,7 +32,7 @@ final class RivalEnds {
     /** Seconds or milliseconds since 1970, or a date. */
     private static final Pattern TIME = Pattern.compile("1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*");
 
-    private static final Pattern FRACTION_OR_NEGATIVE = Pattern.compile("\\d*[.,]0*[1-9]\\d*|-[\\d.,]+");
+    private static final Pattern FRACTION = Pattern.compile("-?\\d*[.,]0*[1-9]\\d*");
 
     private static final int ROWS_MAX = 200_000;
     private static final int COLUMNS_MAX = 24;
@@ -42,6 +42,9 @@ final class RivalEnds {
 
     /** The least share of all values of two columns of nodes that occur in both. */
     private static final double COMMON_SHARE_MIN = 0.1;
+
+    /** A column with so many times fewer different numbers than a column of nodes contains ratings or counts. */
+    private static final int NODES_PER_WEIGHT = 10;
 
     private final DelimitedTable table;
     private final Optional<TableRow> header;
@@ -61,7 +64,7 @@ final class RivalEnds {
      * @throws AmbiguousEndsException if other columns look more like the ends
      */
     Optional<String> check(EndColumns assumed) {
-        if (IntStream.range(assumed.target() + 1, width).allMatch(this::isWeight)) {
+        if (columnsAfter(assumed).allMatch(this::isWeight)) {
             return Optional.empty();
         }
         Optional<EndColumns> rival = otherPairs(assumed)
@@ -74,8 +77,28 @@ final class RivalEnds {
         if (rival.isPresent() && fitsClearlyBetter(rival.get(), assumed)) {
             throw refusal(rival.get(), assumed);
         }
-        boolean isDoubtful = header.isPresent() || rival.isPresent() && (hasKey(assumed) || commonNodes(assumed) == 0);
+        boolean isDoubtful = header.isPresent()
+                ? rival.isPresent() || !columnsAfter(assumed).allMatch(column -> isUnlikeNodes(column, assumed))
+                : rival.isPresent() && (hasKey(assumed) || commonNodes(assumed) == 0);
         return isDoubtful ? Optional.of(warning(assumed, rival)) : Optional.empty();
+    }
+
+    private IntStream columnsAfter(EndColumns ends) {
+        return IntStream.range(ends.target() + 1, width);
+    }
+
+    /** Whether a column contains weights, times, only a few different numbers, or numbers although the nodes have names. */
+    private boolean isUnlikeNodes(int column, EndColumns ends) {
+        boolean hasFewValues = NODES_PER_WEIGHT * values(column).elementSet().size()
+                <= values(ends.target()).elementSet().size();
+        boolean nodesHaveNames = commonNodes(ends) > 0 && !hasNumbers(ends.target());
+        return isWeight(column)
+                || (hasTimes(column) && !hasTimes(ends.target()))
+                || (hasNumbers(column) && (hasFewValues || nodesHaveNames));
+    }
+
+    private boolean hasNumbers(int column) {
+        return table.sample().stream().skip(1).allMatch(row -> Cells.isNumber(row.cell(column)));
     }
 
     private boolean fitsClearlyBetter(EndColumns rival, EndColumns assumed) {
@@ -129,8 +152,7 @@ final class RivalEnds {
     private boolean isWeight(int column) {
         return Cells.key(name(column)).equals("weight")
                 || table.sample().stream()
-                        .anyMatch(row ->
-                                FRACTION_OR_NEGATIVE.matcher(row.cell(column)).matches());
+                        .anyMatch(row -> FRACTION.matcher(row.cell(column)).matches());
     }
 
     private boolean hasTimes(int column) {

@@ -25,7 +25,7 @@ class EdgeColumnsTest {
     @TempDir
     private Path directory;
 
-    /** In the layout of a row, U and V are the ends, N is the number of the row, T a time that repeats, W a small weight, and K a key. */
+    /** In the layout of a row, U and V are the ends, N is its number, T a time that repeats, W a weight, R a rating, and K a key. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -37,6 +37,7 @@ class EdgeColumnsTest {
                 "time,amount,payer,payee | T,W,U,V | payer,payee | true",
                 "id,parent,child | N,U,V | parent,child | false",
                 "t,peer,neighbour | W,U,V | peer,neighbour | false",
+                "t,peer,neighbour | W,-U,-V | peer,neighbour | false",
                 "nr,a,b | N,U,V | a,b | false",
                 "fee1,fee2,node1_id,node2_id | W,W,U,V | node1_id,node2_id | true",
                 "round,left,right | W,U,V | left,right | false",
@@ -92,18 +93,21 @@ class EdgeColumnsTest {
                 "id,parent,age | N,V | ,W | true",
                 "node,neighbour,sent,received | N,V | ,U,U | true",
                 "employee,boss,weight | N,V | ,W | false",
-                "new,old,start,end | N,V | ,T,T | true",
+                "new,old,start,end | N,V | ,T,T | false",
                 "'' | U 900V | ' W' | true",
                 "author,paper,cites,reads | aU,pV | ,W,W | true",
                 "round,player,score | N,V | ,W | true",
                 "step,next,a,b | U,V | ,W,W | true",
                 "client,server,sent,received | cN,sV | ,W,W | true",
+                "u,v,w | U,V | ,R | false",
+                "peer,neighbour,latency | pU,pV | ,W | false",
+                "user,item,rating,time | U,iV | ,R,T | false",
                 "a,b,weight | U,V | ,W | false",
                 "gene1,gene2,score | U,V | ,0.W | false",
                 "source,target,cost | U,V | ,W | false",
                 "'' | U V | ' W' | false",
                 "'' | U V | ' W T' | false",
-                "actor,film,start,end | aU,pV | ,T,T | true",
+                "actor,film,start,end | aU,pV | ,T,T | false",
             })
     void readsTreesAndBipartiteAndWeightedGraphs(String header, String ends, String attributes, boolean warns)
             throws IOException {
@@ -137,6 +141,7 @@ class EdgeColumnsTest {
                     .replace("N", "" + row)
                     .replace("T", "" + (1_700_000_000 + row / 3))
                     .replace("W", "" + random.nextInt(50))
+                    .replace("R", "" + row % 5)
                     .replace("K", "" + 2 * row));
         }
         Files.write(directory.resolve("table.csv"), rows);
