@@ -72,6 +72,19 @@ public record RequestedRun(Workspace workspace, Request request) {
      */
     public Match match(StoredRecord stored, Path directory, UnaryOperator<Tree.Mapping> paths)
             throws BrokenRecordException {
+        Match match = compare(stored, directory, paths);
+        if (match instanceof Match.Other other && request.until().isPresent() && isOfAnotherRelease(stored)) {
+            // Up to release 0.12.0, a later --until set no check aside.
+            RequestedRun withAllChecks = new RequestedRun(workspace, request.withEnd(Optional.empty()));
+            if (!(withAllChecks.compare(stored, directory, paths) instanceof Match.Other)) {
+                return new Match.Former("the choice of checks with a later --until", other.difference());
+            }
+        }
+        return match;
+    }
+
+    private Match compare(StoredRecord stored, Path directory, UnaryOperator<Tree.Mapping> paths)
+            throws BrokenRecordException {
         RunPlan plan = RunRecord.parse(stored.text()).plan();
         Function<ParseResult, Optional<Tree.Mapping>> compared = reading -> reading.definition()
                 .flatMap(YamlText::mapping)

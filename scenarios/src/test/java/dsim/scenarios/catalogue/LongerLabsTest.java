@@ -1,10 +1,13 @@
 package dsim.scenarios.catalogue;
 
+import com.google.common.io.Resources;
 import dsim.scenarios.registry.Lab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,15 +24,25 @@ class LongerLabsTest {
     @TempDir
     private Path directory;
 
+    /** Use {@code -Dseed} and {@code -Dcases} for other and more options. */
     static Stream<String> labs() {
-        return Lab.scenarios().stream();
+        Random random = new Random(Long.getLong("seed", 8191));
+        return Lab.scenarios().stream()
+                .flatMap(lab -> Stream.generate(() -> lab + options(random)).limit(Integer.getInteger("cases", 1)));
+    }
+
+    private static String options(Random random) {
+        int millis = random.nextInt(1, 30);
+        List<String> changes = List.of(
+                "", " --latency " + millis + "ms", " --latency " + millis + "ms.." + 2 * millis + "ms", " --loss 0%");
+        return " --seed " + random.nextInt(100_000) + changes.get(random.nextInt(changes.size()));
     }
 
     @Tag("proof")
     @ParameterizedTest
     @MethodSource("labs")
     void passesWhenItRunsTenTimesAsLong(String lab) {
-        String command = "run " + lab + " --json --seed " + Long.getLong("seed", 8191);
+        String command = "run " + lab + " --json";
         long nanos = new ObjectMapper()
                 .readTree(run(command).out())
                 .get("virtualNanos")
@@ -64,6 +77,18 @@ class LongerLabsTest {
 
         run("replay saved").assertSays(0);
         run("run saved").assertSays(0, "Not tested");
+    }
+
+    @Test
+    void repeatsACommandOverItsRecordFromAReleaseThatKeptTheCheck() throws IOException {
+        Files.write(
+                Files.createDirectory(directory.resolve("saved")).resolve("run.json"),
+                Resources.toByteArray(Resources.getResource("longer-run-of-0.12.0.json")));
+        write("{metric: messages.sent, min: 1, as-written: true}");
+
+        run("run s.yaml --until 11s --out saved").assertSays(0);
+        run("run s.yaml --until 12s --out saved").assertSays(2);
+        run("run s.yaml --until 11s --out saved --nodes 4").assertSays(2);
     }
 
     private void write(String check) throws IOException {
