@@ -57,7 +57,7 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
                 watched.isEmpty()
                         ? ""
                         : "The run ends before a neighbour has detected the crash of " + DeathReports.listed(watched)
-                                + ". To see the report, let it run longer.");
+                                + ".");
     }
 
     private static Chart coverage(Measurement curve) {
