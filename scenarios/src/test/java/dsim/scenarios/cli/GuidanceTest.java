@@ -38,8 +38,7 @@ class GuidanceTest {
         "run bully-leader-crash --partition p1@5s --heal 20s, +DURATION",
         "run bully-leader-crash --from 3s --bogus, --bogus",
         "measure chord, sweep chord-lab",
-        "compare a b, dsim diff a b",
-        "serve cristian, serve clock"
+        "compare a b, dsim diff a b"
     })
     void aGuessedWordLeadsToTheRealWord(String command, String hint) {
         dsim(command).assertSays(2, hint);

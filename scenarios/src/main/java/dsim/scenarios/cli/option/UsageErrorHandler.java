@@ -4,8 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dsim.algorithm.Algorithm;
-import dsim.algorithm.LiveMode;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.registry.Lab;
@@ -230,25 +228,6 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 .flatMap(name -> console.algorithms().algorithm(name).orElseThrow().liveModes().stream())
                 .filter(mode -> mode.word().equals(word))
                 .findFirst()
-                .map(mode ->
-                        ". Did you mean '" + other + " " + word + "'?" + (other.equals("live") ? serverOf(word) : ""));
-    }
-
-    /** A sentence that names the first server with the messages of a live command; empty if there is no such server. */
-    private String serverOf(String word) {
-        List<Algorithm<?, ?, ?>> all = console.algorithms().names().stream()
-                .<Algorithm<?, ?, ?>>map(
-                        name -> console.algorithms().algorithm(name).orElseThrow())
-                .toList();
-        return all.stream()
-                .filter(client ->
-                        client.liveModes().stream().anyMatch(mode -> mode.word().equals(word)))
-                .flatMap(client ->
-                        all.stream().filter(server -> server.messageTypes().equals(client.messageTypes())))
-                .flatMap(server -> server.liveModes().stream())
-                .filter(mode -> mode.command() == LiveMode.Command.SERVE)
-                .findFirst()
-                .map(mode -> " To start its server, use 'serve " + mode.word() + "'.")
-                .orElse("");
+                .map(mode -> ". Did you mean '" + other + " " + word + "'?");
     }
 }
