@@ -68,8 +68,7 @@ public record Request(RequestReader reader, RunSource source, Overrides override
      */
     public Scenario unchangedFor(Duration end) {
         Request same = unchanged().withEnd(Optional.of(FaultPlan.text(end)));
-        List<Edit> ofEnd =
-                edits().stream().filter(edit -> edit.isWithin("stop")).toList();
+        List<Edit> ofEnd = edits().stream().filter(RunLength::isSetBy).toList();
         return same.with(ofEnd).read().scenario().orElseGet(() -> same.read().orThrow());
     }
 

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dsim.random.Seed;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.compare.Span;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -196,5 +200,28 @@ class WhatIfLawsTest {
         JsonNode unchanged = dsim().json("run election-under-loss --until " + changed.get("virtualNanos") + "ns");
         assertEquals(unchanged.at("/metrics/election.messages/value"), changed.at("/comparison/1/saved"));
         assertNotEquals(changed.at("/comparison/1/now"), changed.at("/comparison/1/saved"));
+    }
+
+    @Test
+    void aLowerLimitOfEventsDoesNotFailTheUnchangedRun() {
+        dsim().run("run bully-leader-crash --out saved");
+
+        JsonNode changed = dsim().json("run saved --set stop.max-events=100");
+
+        JsonNode unchanged = dsim().json("run bully-leader-crash --until " + changed.get("virtualNanos") + "ns");
+        assertEquals(unchanged.get("verdict"), changed.at("/comparison/0/saved"));
+        assertNotEquals(unchanged.get("verdict"), changed.get("verdict"));
+    }
+
+    /** The playground takes its unchanged run from this method. */
+    @ParameterizedTest
+    @CsvSource({"election-under-loss, 20", "election-under-loss, 100", "gcd-birthday-election, 100"})
+    void theRunBesideAChangedRunHasItsEnd(String name, long seconds) {
+        RunResult changed =
+                ScenarioRun.evaluate(scenario(name).withSeed(Seed.of(7)).until(Duration.ofSeconds(seconds)));
+
+        RunResult unchanged = Span.runBeside(changed, scenario(name), event -> {});
+
+        assertEquals(dsim().digest("run " + name + " --until " + seconds + "s"), unchanged.digest());
     }
 }
