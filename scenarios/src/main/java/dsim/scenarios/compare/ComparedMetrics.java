@@ -51,7 +51,8 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
         Scenario scenario = run.scenario();
         return Streams.concat(
                         Lab.ALL.stream()
-                                .filter(lab -> lab.scenario().equals(scenario.name()))
+                                .filter(lab ->
+                                        List.of(lab.scenario(), lab.name()).contains(scenario.name()))
                                 .map(Lab::metric),
                         scenario.measures().stream().map(MetricDefinition::name),
                         metricsOfAlgorithms(scenario),

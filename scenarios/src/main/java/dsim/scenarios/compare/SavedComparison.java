@@ -64,31 +64,27 @@ public final class SavedComparison {
         if (request.source() instanceof RecordSource record) {
             comparison.compare(record.run());
         } else if (request.source() instanceof RecordingSource recording && !request.isChanged()) {
-            comparison.compareWithLive(recording.model().live());
+            comparison.compareWith("the live run", "live run", recording.model().live());
         } else {
-            comparison.compareWithUnchanged(
-                    "the unchanged model", Span.runBeside(now, request.unchangedFor(comparison.end()), interruption));
+            comparison.compareWith(
+                    "the unchanged model",
+                    "unchanged",
+                    Span.runBeside(now, request.unchangedFor(comparison.end()), interruption));
         }
         return comparison::addTo;
-    }
-
-    private void compareWithLive(RunResult live) {
-        Results results = Results.of(live);
-        addTable(
-                "the live run",
-                "live run",
-                Span.of(live),
-                results,
-                ComparedMetrics.of(now, results, resultsNow).ofRecording(live.scenario(), now.scenario()));
     }
 
     private Duration end() {
         return Duration.ofNanos(now.virtualNanos());
     }
 
-    private void compareWithUnchanged(String name, RunResult unchanged) {
-        Results results = Results.of(unchanged);
-        addTable(name, "unchanged", Span.of(unchanged), results, ComparedMetrics.of(now, results, resultsNow));
+    private void compareWith(String name, String heading, RunResult other) {
+        Results results = Results.of(other);
+        ComparedMetrics metrics = ComparedMetrics.of(now, results, resultsNow);
+        if (request.source() instanceof RecordingSource recording) {
+            metrics = metrics.ofRecording(recording.scenario(), now.scenario());
+        }
+        addTable(name, heading, Span.of(other), results, metrics);
     }
 
     /** The stored numbers serve only if they cover the same time, and if dsim still measures them in the same way. */
@@ -103,7 +99,7 @@ public final class SavedComparison {
         if (!span.suits(now)) {
             unchanged =
                     Optional.of(ScenarioRun.evaluate(request.unchangedFor(end()).until(end()), interruption));
-            compareWithUnchanged("the saved scenario", unchanged.get());
+            compareWith("the saved scenario", "unchanged", unchanged.get());
         } else if (!isSame && isCorrected && request.isChanged()) {
             compareWithRecord(Results.of(ScenarioRun.evaluate(saved.scenario(), interruption)), span);
         } else if (!isSame || !stored.changedIn(resultsNow).isEmpty()) {
