@@ -206,9 +206,7 @@ final class RunCommand implements Callable<Integer> {
         List<String> warnings = new ArrayList<>(Lists.transform(reading.warnings(), Diagnostic::sentence));
         warnings.addAll(request.get().reader().warnings());
         List<String> unseen = files.isJson() ? warnings : List.of(); // standard error has them, with their places
-        UnaryOperator<Document> comparison = !interruption.isWanted()
-                ? SavedComparison.of(request.get(), result, interruption)
-                : UnaryOperator.identity();
+        UnaryOperator<Document> comparison = comparison(result, interruption);
         UnaryOperator<Document> remarks =
                 report -> comparison.apply(Untested.of(reading).addTo(report));
         print(report(result, timeline, unseen).wallMillis(wallMillis), kept, result, remarks);
@@ -223,6 +221,15 @@ final class RunCommand implements Callable<Integer> {
                     .document()));
         }
         return interruption.isWanted() ? ExitCode.INTERRUPTED : kept.failure().orElseGet(() -> exitCode(result));
+    }
+
+    /** Ctrl-C may cut either of the two runs short, and then the comparison is left out. */
+    private UnaryOperator<Document> comparison(RunResult result, Interruption interruption) {
+        if (interruption.isWanted()) {
+            return UnaryOperator.identity();
+        }
+        UnaryOperator<Document> comparison = SavedComparison.of(request.get(), result, interruption);
+        return interruption.isWanted() ? UnaryOperator.identity() : comparison;
     }
 
     private void repeat(Scenario scenario, TraceSink recorder, Interruption interruption) {
