@@ -130,7 +130,7 @@ public final class ArgumentHints {
         return folder == null ? ImmutableList.of() : scenariosIn(folder);
     }
 
-    private static ImmutableList<String> scenariosIn(Path folder) {
+    static ImmutableList<String> scenariosIn(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(each -> String.valueOf(each.getFileName()))
                     .filter(Resolver::isYaml)

@@ -74,7 +74,11 @@ public final class Resolver {
             return Kind.SHIPPED;
         }
         Kind onDisk = kindOnDisk(workspace, argument);
-        return onDisk == Kind.NOTHING && shippedName(workspace, argument).isPresent() ? Kind.SHIPPED : onDisk;
+        boolean offersNoRun = onDisk == Kind.NOTHING
+                || onDisk == Kind.DIRECTORY
+                        && ArgumentHints.scenariosIn(workspace.directory().resolve(argument))
+                                .isEmpty();
+        return offersNoRun && shippedName(workspace, argument).isPresent() ? Kind.SHIPPED : onDisk;
     }
 
     private static Optional<String> shippedName(Workspace workspace, String argument) {
@@ -134,7 +138,13 @@ public final class Resolver {
 
     /** The unchanged request for a command that is mainly about scenarios. */
     public Request scenario(String argument) {
-        return request(argument, kindOf(workspace, argument));
+        Kind kind = kindOf(workspace, argument);
+        if (kind.isSavedRun()) {
+            shippedName(workspace, argument)
+                    .ifPresent(lab ->
+                            reader.warn("'" + argument + "' means your saved run here. For the lab, write " + lab));
+        }
+        return request(argument, kind);
     }
 
     /** The unchanged request for a command that is mainly about saved runs. A saved run takes precedence over a shipped scenario. */

@@ -3,6 +3,7 @@ package dsim.scenarios.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import dsim.scenarios.cli.console.ExitCode;
@@ -94,5 +95,16 @@ class NamesTest {
         assertEquals(
                 dsim().run("export ring --format animation " + setting).out(),
                 Files.readString(directory.resolve("ring.svg")));
+    }
+
+    @Test
+    void aFolderHidesAShortNameOnlyIfItContainsSomethingToRun() throws IOException {
+        Files.createDirectory(directory.resolve("ring"));
+        assertEquals(dsim().digest("run ring-process-five-starts"), dsim().digest("run ring"));
+
+        String saved = dsim().digest("run ring --latency 1ms --out ring");
+
+        assertEquals(saved, dsim().digest("run ring"));
+        assertTrue(dsim().run("run ring").err().contains("ring-process-five-starts"));
     }
 }
