@@ -1,6 +1,5 @@
 package dsim.scenarios.cli;
 
-import com.google.common.collect.Iterables;
 import dsim.document.Document;
 import dsim.document.Status;
 import dsim.scenarios.cli.console.Console;
@@ -66,7 +65,7 @@ final class DiffCommand implements Callable<Integer> {
         files.check(console);
         Resolver resolver = new Resolver(console, consent.get());
         Request a = resolver.run(names.get(0)).with(set.edits()).withSeed(seed.text());
-        Request b = resolver.run(Iterables.getLast(names)).with(set.edits()).withSeed(seed.text());
+        Request b = resolver.run(names.get(names.size() - 1)).with(set.edits()).withSeed(seed.text());
         for (String each : change) {
             b = each.startsWith(SEED) ? b.withSeed(Optional.of(each.substring(SEED.length()))) : b.with(Edit.set(each));
         }
