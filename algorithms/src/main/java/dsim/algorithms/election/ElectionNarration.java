@@ -2,6 +2,7 @@ package dsim.algorithms.election;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithm.advice.NamingNarrator;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.ElectionObservation.ElectionStarted;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * Describes an election in the words of the textbooks: who crashes and returns, who misses the coordinator, who sends what to whom,
  * and who becomes the coordinator. Observes a run from its start.
  */
-public final class ElectionNarration implements Function<TraceEvent, Optional<String>> {
+public final class ElectionNarration implements Function<TraceEvent, Optional<String>>, NamingNarrator {
 
     private static final int ELSEWHERE_MAX = 10_000;
 
@@ -30,7 +31,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
     private final Map<Address, ProcessId> ids = new LinkedHashMap<>();
     private final Map<String, ProcessId> elsewhere = new HashMap<>();
 
-    /** The nodes of the scenario that lists of members have named. Another process may run them. */
+    /** The ids of nodes that need not have joined here, because another process may run them. */
     private final Map<Address, ProcessId> listed = new LinkedHashMap<>();
 
     private boolean someoneElected;
@@ -92,6 +93,15 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
 
     private Optional<String> word(Object message) {
         return Optional.ofNullable(words.get(message.getClass())).map(name -> name + content.apply(message));
+    }
+
+    @Override
+    public void learnIdentities(Map<Address, Object> identities) {
+        identities.forEach((node, identity) -> {
+            if (identity instanceof ProcessId id) {
+                listed.put(node, id);
+            }
+        });
     }
 
     /** Notes where members listen, so that members of other programs are always named by their ids. */

@@ -1,13 +1,11 @@
 package dsim.scenarios.live;
 
-import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.RoleTracker;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.NodeTable;
-import dsim.scenarios.schema.ConfigSchema;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,24 +22,21 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
 
     private final SharedAggregates aggregates = new SharedAggregates();
     private final Map<RoleTracker, String> roles = new LinkedHashMap<>();
-    private final Map<RoleTracker, Optional<String>> holders = new HashMap<>();
+    private final Map<RoleTracker, Optional<String>> lastBeliefs = new HashMap<>();
     private final Set<Address> unheard = new HashSet<>();
 
-    /** The names of the nodes by what a tracker may call them: an identity, or the name itself. */
-    private final Map<String, String> namesByIdentity = new HashMap<>();
+    /** The nodes of other processes by their identities, which is all that a tracker knows of them. */
+    private final Map<String, Address> remote = new HashMap<>();
 
     private RemoteSentences(Placement placement, Scenario scenario) {
         scenario.groups().forEach(group -> unheard.addAll(group.addresses()));
         unheard.removeIf(placement::runs);
-        unheard.forEach(node -> namesByIdentity.put(node.host(), node.host()));
-        ImmutableMap<Address, Object> identities = NodeTable.of(scenario).identities();
+        NodeTable nodes = NodeTable.of(scenario);
         for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
             algorithm.roles().forEach(role -> roles.put(aggregates.of(role.tracker()), role.name()));
-            algorithm
-                    .identity()
-                    .ifPresent(type ->
-                            addNames(scenario.deployment(algorithm).nodes(), ConfigSchema.of(type), identities));
+            nodes.identitiesOf(algorithm).forEach((node, identity) -> remote.putIfAbsent(identity.toString(), node));
         }
+        remote.values().removeIf(placement::runs);
     }
 
     /** The sentences about each event of a run; none if the plan has no placement. */
@@ -49,15 +44,6 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
         return plan.placement().isPresent()
                 ? new RemoteSentences(plan.placement().get(), scenario)
                 : event -> List.of();
-    }
-
-    /** A node without a listed or drawn identity is identified by its position. */
-    private void addNames(List<Address> nodes, ConfigSchema<?> schema, Map<Address, Object> identities) {
-        for (int i = 0; i < nodes.size(); i++) {
-            Object given = identities.get(nodes.get(i));
-            Object identity = given == null ? schema.ofNumbers(schema.numbersOf(i + 1L)) : given;
-            namesByIdentity.putIfAbsent(identity.toString(), nodes.get(i).host());
-        }
     }
 
     @Override
@@ -71,12 +57,18 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
                 .filter(sink -> sink.kinds().contains(event.kind()))
                 .forEach(sink -> sink.on(event));
         roles.forEach((tracker, role) -> {
-            Optional<String> holder = tracker.holderElsewhere().map(namesByIdentity::get);
-            if (!holder.equals(holders.put(tracker, holder)) && holder.isPresent()) {
-                sentences.add(
-                        node + " learns that " + holder.get() + (role.equals("leader") ? " leads" : " is " + role));
+            Optional<String> belief = tracker.holderElsewhere().map(remote::get).map(holder -> belief(holder, role));
+            if (!belief.equals(lastBeliefs.put(tracker, belief))) {
+                belief.ifPresent(words -> sentences.add(node + " " + words));
             }
         });
         return sentences;
+    }
+
+    /** A node may begin with a configured leader, whose process need not even run. */
+    private String belief(Address holder, String role) {
+        return (unheard.contains(holder) ? "assumes that " : "learns that ")
+                + holder.host()
+                + (role.equals("leader") ? " leads" : " is " + role);
     }
 }

@@ -134,6 +134,20 @@ public final class NodeTable {
         return identities;
     }
 
+    /** The identities of all nodes of an algorithm, including identities by position. Internal: may change in any release. */
+    public ImmutableMap<Address, Object> identitiesOf(Algorithm<?, ?, ?> algorithm) {
+        ImmutableMap.Builder<Address, Object> all = ImmutableMap.builder();
+        algorithm.identity().map(ConfigSchema::of).ifPresent(schema -> {
+            long position = 1;
+            for (Address node : scenario.deployment(algorithm).nodes()) {
+                Object given = identities.get(node);
+                all.put(node, given == null ? schema.ofNumbers(schema.numbersOf(position)) : given);
+                position++;
+            }
+        });
+        return all.buildOrThrow();
+    }
+
     /** The network between the nodes. Internal: may change in any release. */
     public Network.Builder network() {
         Supplier<ImmutableMap<Address, Integer>> indexes = Suppliers.memoize(() -> groups.values().stream()

@@ -147,6 +147,17 @@ class PlacementIT {
     }
 
     @Test
+    void namesALeaderThatItHasNeverHeard() {
+        String ring = "ring-leader-crash --nodes 2 --probe-every 20ms --answer-within 10ms";
+        try (Running follower = shell.start(only("p1", ring))) {
+            Shell.Said said = follower.prints("p1 is the new coordinator").stop();
+
+            said.assertSays(ExitCode.UNREACHABLE, "p1 assumes that p2 leads", "coordinator p2 does not answer");
+            assertFalse(said.out().contains("learns"), said.out());
+        }
+    }
+
+    @Test
     void takesANameAndItsIpAddressForOneNode() {
         try (Running first = ofUser.start(only("p1", "greet.yaml"));
                 Running second = ofUser.start(only("p2", "greet.yaml"))) {

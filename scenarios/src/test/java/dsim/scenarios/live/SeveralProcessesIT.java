@@ -46,8 +46,8 @@ class SeveralProcessesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "bully-leader-crash --nodes 3 --probe-every 100ms --answer-within 500ms --coordinator-within 1s, p2, %s leads",
-        "ring-leader-crash --nodes 3 --probe-every 100ms --answer-within 200ms --coordinator-within 1s, p2, %s leads",
+        "bully-leader-crash --nodes 3 --probe-every 100ms --answer-within 500ms --coordinator-within 1s, p2, learns that %s leads",
+        "ring-leader-crash --nodes 3 --probe-every 100ms --answer-within 200ms --coordinator-within 1s, p2, learns that %s leads",
         "gcd-leader-crash --nodes 3, 'p2,g', follows %s"
     })
     void electTheHighestRunningNode(String scenario, String lasting, String leads) throws Exception {
