@@ -16,6 +16,7 @@ import dsim.live.Input.Planned.Act;
 import dsim.live.LiveSummary;
 import dsim.live.NodeFailure;
 import dsim.live.control.EmulatedNetwork;
+import dsim.live.control.HostControl;
 import dsim.live.control.Script;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.PlannedAction;
@@ -95,8 +96,8 @@ final class LiveJudge {
         return nodes.stream().filter(node -> plan.runs(node.host())).toList();
     }
 
-    void warnTo(Consumer<String> output) {
-        localJudge.ifPresent(judge -> judge.warnTo(output));
+    void warnTo(Consumer<String> output, HostControl<?> host) {
+        localJudge.ifPresent(judge -> judge.warnTo(output, host));
     }
 
     private EmulatedNetwork network(ImmutableMap<Address, Address> known) {

@@ -10,6 +10,7 @@ import dsim.document.Numbers;
 import dsim.document.Status;
 import dsim.document.Value;
 import dsim.fault.FaultSchedule;
+import dsim.live.control.HostControl;
 import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunEvaluator;
@@ -19,7 +20,6 @@ import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,15 +29,13 @@ import java.util.stream.Stream;
  */
 final class LocalJudge implements TraceSink {
 
-    private static final long ISOLATED_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final Placement placement;
     private final Scenario scenario;
     private final RemoteTraffic traffic;
     private Consumer<String> output = warning -> {};
     private Optional<String> lostState = Optional.empty();
-    private OptionalLong isolatedSince = OptionalLong.empty();
-    private boolean hasToldIsolation;
 
     /**
      * Creates the judge of a scenario whose nodes have their simulated addresses.
@@ -69,8 +67,20 @@ final class LocalJudge implements TraceSink {
                 Optional.empty()));
     }
 
-    void warnTo(Consumer<String> warnings) {
+    void warnTo(Consumer<String> warnings, HostControl<?> host) {
         output = warnings;
+        host.at(0, () -> watchIsolation(host, false));
+    }
+
+    /** Warns once, if two looks in a row find the nodes isolated. It needs a timer, because a client that has given up causes no events. */
+    private void watchIsolation(HostControl<?> host, boolean wasIsolated) {
+        host.at(host.nanos() + LOOK_EVERY_NANOS, () -> {
+            if (wasIsolated && traffic.isIsolated()) {
+                output.accept("so far, " + traffic.isolation());
+            } else {
+                watchIsolation(host, traffic.isIsolated());
+            }
+        });
     }
 
     @Override
@@ -81,13 +91,6 @@ final class LocalJudge implements TraceSink {
                     event.node().host() + " persists its state only in memory. A new process starts without that state,"
                             + " so restarting this process can break the algorithm's guarantees");
             lostState.ifPresent(output);
-        }
-        if (traffic.isIsolated() && !hasToldIsolation) {
-            isolatedSince = OptionalLong.of(isolatedSince.orElse(event.timeNanos()));
-            if (event.timeNanos() - isolatedSince.getAsLong() >= ISOLATED_AFTER_NANOS) {
-                hasToldIsolation = true;
-                output.accept("so far, " + traffic.isolation());
-            }
         }
     }
 

@@ -7,7 +7,6 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.actor.DisconnectCause;
-import dsim.actor.DisconnectReason;
 import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -22,6 +21,8 @@ import java.util.TreeSet;
 final class RemoteTraffic implements TraceSink {
 
     private static final int CALLERS_MAX = 8;
+    private static final String START_OTHERS =
+            "Start the other processes with the same options and addresses. Start servers first, because a client may try only once";
 
     private record Expected(Address receiver, Class<?> type) {}
 
@@ -40,7 +41,6 @@ final class RemoteTraffic implements TraceSink {
     private final Multiset<Expected> expected = HashMultiset.create();
 
     private Optional<DisconnectCause.Kind> obstacle = Optional.empty();
-    private boolean wasRefused;
     private boolean hasUnread;
 
     RemoteTraffic(Placement placement, ImmutableMap<Address, Address> known) {
@@ -87,7 +87,6 @@ final class RemoteTraffic implements TraceSink {
     private void onDisconnected(TraceEvent event) {
         if (isRemote(event.peer())) {
             called.add(event.peer());
-            wasRefused |= event.subject() == DisconnectReason.REFUSED;
             event.disconnectCause().ifPresent(cause -> obstacle = Optional.of(cause.kind()));
         }
     }
@@ -117,16 +116,13 @@ final class RemoteTraffic implements TraceSink {
         if (hasUnread) {
             return "Messages have arrived that dsim cannot read, so check that all processes run the same scenario and the same code";
         } else if (onLoopback == listed.size()) {
-            return "The other processes were probably not running at that time. Start them with the same options and addresses."
-                    + " If they run on other machines, list the IP addresses of all machines instead of 127.0.0.1";
+            return "Probably nobody was listening yet. " + START_OTHERS
+                    + ". On several machines, list their IP addresses instead of 127.0.0.1";
         } else if (onLoopback > 0) {
             return "Some nodes have a loopback address such as 127.0.0.1, which other machines cannot reach. List the IP addresses of all machines";
         }
         return obstacle.map(DisconnectCause.Kind::advice)
-                .orElse(
-                        wasRefused
-                                ? "A connection was refused, so the other processes were probably not running at that time. Start them with the same options and addresses"
-                                : "Check that the other processes run with the same options and addresses, and that no firewall blocks their ports");
+                .orElse("Either nobody was listening yet, or a firewall blocks the ports. " + START_OTHERS);
     }
 
     /** Says who was heard. */

@@ -71,6 +71,14 @@ class SeveralProcessesIT {
         Shell.in(directory).run("replay", "p2.rec").assertSays(ExitCode.OK, leads.formatted("p3"));
     }
 
+    @Test
+    void warnAClientThatHasStartedBeforeItsServer() throws IOException {
+        Addresses.write(directory, "server");
+        try (Running client = Shell.in(directory).start(only("client1", "uppercase-two-clients"))) {
+            client.prints("so far, client1 called server").stop().assertSays(ExitCode.UNREACHABLE);
+        }
+    }
+
     /** The node {@code c} never times out, so it only votes. With it, any other node has a majority. */
     @Test
     void keepTheLogOfRaft() throws Exception {
