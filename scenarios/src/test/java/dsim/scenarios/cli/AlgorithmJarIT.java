@@ -152,14 +152,26 @@ class AlgorithmJarIT {
 
     @Test
     @Tag("proof")
-    void runsInTwoProcesses() throws IOException {
+    void runsInTwoProcessesThatAreKilledAndRestarted() throws IOException, InterruptedException {
         String scenario = "broadcast-all-informed --nodes 2 --algorithms=broadcast.jar";
         Addresses.write(directory, "n1", "n2");
 
-        try (Running first = Shell.in(directory).start(Addresses.only("n1", scenario));
-                Program second = Program.dsim(directory, Addresses.only("n2", scenario))) {
-            second.prints("n2 is informed: it works");
-            first.prints("n1 hears from n2").stop().assertSays(ExitCode.OK);
+        try (Program sender = Program.dsim(directory, Addresses.only("n1", scenario));
+                Program receiver = Program.dsim(directory, Addresses.only("n2", scenario))) {
+            receiver.prints("n2 is informed: it works");
+            sender.prints("n1 hears from n2");
+
+            receiver.kill();
+            receiver.exitCode();
+            try (Running newReceiver = Shell.in(directory).start(Addresses.only("n2", scenario))) {
+                newReceiver.port();
+                sender.kill();
+                sender.exitCode();
+                try (Running newSender = Shell.in(directory).start(Addresses.only("n1", scenario))) {
+                    newSender.prints("n1 hears from n2").stop().assertSays(ExitCode.OK);
+                    newReceiver.prints("n2 is informed: it works").stop().assertSays(ExitCode.OK);
+                }
+            }
         }
     }
 

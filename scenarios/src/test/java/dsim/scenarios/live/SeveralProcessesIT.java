@@ -85,7 +85,7 @@ class SeveralProcessesIT {
         Files.writeString(directory.resolve("raft.yaml"), """
             stop: {at: 5min}
             nodes:
-              n: {run: raft, count: 2}
+              n: {run: raft, count: 2, params: {election-timeout: 1s..1500ms}}
               c: {run: raft, params: {election-timeout: 5min..6min}}
             workload: [{at: 0s, every: 500ms, until: 5min, do: append, node: c, command: x}]
             """);
