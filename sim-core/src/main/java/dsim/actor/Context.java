@@ -10,7 +10,17 @@ import java.util.Optional;
  * new context. It is not thread safe: only the handlers of its actor use it.
  *
  * <p>No method waits, and none calls a handler: the effect of {@link #send} or {@link #setTimer} is always a later event. The
- * simulator and the live host both implement this interface, and {@code sim-core/docs/live.md} lists the few differences.
+ * simulator and the live host both implement this interface. Apart from timing, they differ only in these ways:
+ *
+ * <ul>
+ *   <li>An answer to a client that has closed is {@code REFUSED} in the simulator. Live, that client looks half-closed, so the answer is sent.
+ *   <li>If messages name their sender, a simulated actor knows a calling actor from the handshake. Otherwise, the first message names it.
+ *   <li>A paused node completes the handshake with a simulated actor only when it resumes.
+ *   <li>On the simulated sockets to programs, a crash can appear as {@code CLOSED} instead of {@code RESET}. Malformed bytes count as
+ *       delivered there, and a message counts as sent only when its connection is open.
+ *   <li>If the network loses the end of a connection, a simulated peer may never learn of that end.
+ *   <li>Live, no event shows what the operating system loses, such as a message to a closed port.
+ * </ul>
  *
  * @param <M> the message type
  * @param <T> the timer type
