@@ -74,6 +74,8 @@ final class GcdNarration {
                 election.learn(list.members());
             } else if (event.subject() instanceof GroupMessage.Election request) {
                 election.learn(request.members());
+            } else if (event.subject() instanceof GroupMessage.Coordinator announcement) {
+                election.learn(announcement.members());
             } else if (event.subject() instanceof AcceptedLeader accepted) {
                 return Optional.of(event.node().host() + " follows " + election.name(accepted.leader()));
             }

@@ -54,8 +54,9 @@ class SeveralProcessesIT {
         Addresses.write(directory, ("p1,p3," + lasting).split(",", -1));
         try (Running middle = Shell.in(directory).start(only(lasting, scenario + " --record p2.rec"))) {
             middle.port();
-            start("p3", scenario);
             Program follower = start("p1", scenario);
+            follower.prints(leads.formatted("p2"));
+            start("p3", scenario);
             follower.prints(leads.formatted("p3"));
             middle.prints(leads.formatted("p3"));
 
