@@ -64,7 +64,13 @@ public final class SavedComparison {
         if (request.source() instanceof RecordSource record) {
             comparison.compare(record.run());
         } else if (request.source() instanceof RecordingSource recording && !request.isChanged()) {
-            comparison.compareWith("the live run", "live run", recording.model().live());
+            if (recording.isPartial()) {
+                comparison.sentences.add(
+                        "This run simulates all nodes, so it is not compared with the recording of one process.");
+            } else {
+                comparison.compareWith(
+                        "the live run", "live run", recording.model().live());
+            }
         } else {
             comparison.compareWith(
                     "the unchanged model",

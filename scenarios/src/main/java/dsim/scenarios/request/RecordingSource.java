@@ -34,6 +34,11 @@ public final class RecordingSource extends SavedSource {
         return model.get();
     }
 
+    /** Whether other processes have run some nodes, so that the live result covers only a part of the model. */
+    public boolean isPartial() {
+        return file.get().header().plan().placement().isPresent();
+    }
+
     @Override
     public String yaml() {
         return model().yaml();

@@ -158,6 +158,15 @@ class PlacementIT {
     }
 
     @Test
+    void isNotComparedWithTheModelOfAllNodes() {
+        ofUser.run(only("p1", "greet.yaml --for 1ms --record part.rec"));
+        ofUser.run("live", "run", "greet.yaml", "--record", "whole.rec");
+
+        assertFalse(json(ExitCode.OK, ofUser.run("run", "part.rec", "--json")).has("comparison"));
+        assertTrue(json(ExitCode.OK, ofUser.run("run", "whole.rec", "--json")).has("comparison"));
+    }
+
+    @Test
     void takesANameAndItsIpAddressForOneNode() {
         try (Running first = ofUser.start(only("p1", "greet.yaml"));
                 Running second = ofUser.start(only("p2", "greet.yaml"))) {
