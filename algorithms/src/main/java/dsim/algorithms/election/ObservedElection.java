@@ -86,7 +86,7 @@ public final class ObservedElection {
 
     /** What it belongs to, such as {@code at the start and after p7's crash}. */
     String phrase() {
-        Set<Occasion> all = Sets.union(Set.of(occasion), laterOccasions);
+        Set<Occasion> all = Sets.union(ImmutableSet.of(occasion), laterOccasions);
         return Multimaps.index(all, Occasion::kind).asMap().values().stream()
                 .map(Occasion::phrase)
                 .collect(Collectors.joining(" and "));

@@ -84,7 +84,8 @@ public final class ArgumentHints {
      * @throws UsageException if the name belongs to a scenario
      */
     public static void refuseScenario(Workspace workspace, String name, Path file) {
-        if (Resolver.isYaml(file.toString()) || !Files.exists(file) && Resolver.looksLikeScenario(workspace, name)) {
+        if (Resolver.isYaml(file.toString())
+                || !Files.exists(file) && Resolver.kindOf(workspace, name) == Resolver.Kind.SHIPPED) {
             throw refusal(
                     workspace,
                     "'" + name + "' is a scenario, not a record. This runs it and leaves a record:",

@@ -45,9 +45,12 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     /** The last field: the SHA-256 of the file with this field empty. */
     private static final String SEAL = "sha256";
 
+    /** This field comes after the results, because it is long. */
+    private static final String HISTORY = "history";
+
     /** The fields that do not follow from the run. */
     private static final ImmutableSet<String> INCIDENTAL = ImmutableSet.of(
-            "format", "build", "revisions", "programs", "overrides", "setAside", "history", "wallMillis", SEAL);
+            "format", "build", "revisions", "programs", "overrides", "setAside", HISTORY, "wallMillis", SEAL);
 
     private static final Pattern SEALED = Pattern.compile("(\n  \"" + SEAL + "\": \")[0-9a-f]*(\"\n}\n?)$");
 
@@ -72,12 +75,12 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     /**
      * Returns the text of a record, with further fields that identify the build of dsim.
      *
-     * @param origin the first fields: {@code dsim}, and any of {@code format}, {@code build}, {@code revisions}, {@code programs},
+     * @param origin the further fields: {@code dsim}, and any of {@code format}, {@code build}, {@code revisions}, {@code programs},
      *     {@code overrides}, {@code setAside} and {@code history}
      */
     public String text(RunResult result, long wallMillis, Map<String, Object> origin) {
         return sealed(JsonPrinter.print(ImmutableMap.<String, Object>builder()
-                .putAll(origin)
+                .putAll(Maps.filterKeys(origin, field -> !field.equals(HISTORY)))
                 .putAll(Maps.filterKeys(
                         JsonPrinter.object(
                                 new RunReport(result).wallMillis(wallMillis).document()),
@@ -85,6 +88,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
                 .put("definition", plan.definition())
                 .put("untilNanos", plan.until().map(Duration::toNanos))
                 .put("marks", ImmutableMap.of("interval", marks.interval(), "states", states()))
+                .putAll(Maps.filterKeys(origin, HISTORY::equals))
                 .put(SEAL, "")
                 .buildOrThrow()));
     }

@@ -34,7 +34,7 @@ class FindingTheLabsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "chord, chord-lab",
+        "Chord, chord-lab",
         "Bitcoin, bitcoin-lab",
         "arbitrage-lab, arbitrage-bellman-ford",
         "gcd-client, gcd-greetings"
