@@ -128,9 +128,12 @@ public final class SavedComparison {
                                 "the saved run",
                                 saved.scenario(),
                                 saved.record().marks()));
-        List<String> causes = saved.stored().origin().causes(saved.scenario());
+        Scenario anew = request.unchanged().end().isPresent()
+                ? saved.scenario()
+                : saved.reading().orThrow();
+        List<String> causes = saved.stored().origin().causes(anew);
         if (!causes.isEmpty()
-                && !ScenarioRun.evaluate(saved.scenario(), interruption)
+                && !ScenarioRun.evaluate(anew, interruption)
                         .digest()
                         .equals(saved.record().digest())) {
             sentences.add("Even without a change, the saved run would differ now (" + String.join("; ", causes) + ").");

@@ -13,6 +13,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.stored.Correction;
 import dsim.scenarios.stored.Origin;
+import dsim.scenarios.stored.Results;
 import dsim.scenarios.stored.StoredRecord;
 import dsim.scenarios.workspace.BuildVersion;
 import dsim.scenarios.workspace.InputFile;
@@ -28,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -160,7 +162,22 @@ public record RecordedRun(
 
     /** The scenario that the record defines. */
     public Scenario scenario() {
-        return record.plan().until().map(reading.orThrow()::until).orElseGet(reading::orThrow);
+        return record.plan()
+                .until()
+                .or(this::awaitedEnd)
+                .map(reading.orThrow()::until)
+                .orElseGet(reading::orThrow);
+    }
+
+    /** If the run has waited for a check that was corrected since, its replay goes on to the recorded end, and so has all recorded events. */
+    private Optional<Duration> awaitedEnd() {
+        Scenario whole = reading.orThrow();
+        return stored.results().number(Results.Key.of("virtualNanos")).stream()
+                .mapToObj(nanos -> Duration.ofNanos((long) nanos))
+                .filter(end -> end.compareTo(whole.stop().at().orElse(end)) > 0)
+                .filter(any -> stored.origin().corrections(whole).stream()
+                        .anyMatch(correction -> correction.mayMoveEndOf(whole)))
+                .findFirst();
     }
 
     /** The corrections since the record was written. */

@@ -245,10 +245,9 @@ public record Correction(String owner, Revision revision) {
     }
 
     /** A corrected check changes no event by itself. But a run that waits for that check may now end at another time. */
-    boolean mayChangeEventsOf(Scenario scenario) {
-        return revision.changesEvents()
-                || (scenario.stop().latest().isPresent()
-                        && scenario.claims().stream().anyMatch(this::correctsGoal));
+    public boolean mayMoveEndOf(Scenario scenario) {
+        return scenario.stop().latest().isPresent()
+                && scenario.claims().stream().anyMatch(this::correctsGoal);
     }
 
     private boolean correctsGoal(ExpectationSpec claim) {

@@ -149,7 +149,7 @@ public record Origin(
         ImmutableList.Builder<String> causes = ImmutableList.builder();
         earlierRelease().flatMap(EarlierRelease::obstacle).ifPresent(causes::add);
         corrections(scenario).stream()
-                .filter(correction -> correction.mayChangeEventsOf(scenario))
+                .filter(correction -> correction.revision().changesEvents() || correction.mayMoveEndOf(scenario))
                 .forEach(correction -> causes.add("corrected since: " + correction));
         Correction.revisions(scenario).forEach((owner, current) -> {
             if (Objects.requireNonNullElse(revisions.get(owner), current) > current) {

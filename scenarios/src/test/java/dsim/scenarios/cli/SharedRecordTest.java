@@ -47,7 +47,7 @@ class SharedRecordTest {
     private static List<String> story(Shell.Said said) {
         return said.out()
                 .lines()
-                .filter(line -> !line.matches(" {2}(PASS|FAIL|next|record|run time) .*"))
+                .filter(line -> !line.matches(" {2}(PASS|FAIL|next|record|run time| +dsim replay) .*"))
                 .toList();
     }
 

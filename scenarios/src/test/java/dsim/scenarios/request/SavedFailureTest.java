@@ -89,4 +89,16 @@ class SavedFailureTest {
         dsim().run("diff calm rough --brief")
                 .assertSays(ExitCode.DIVERGED, "A: calm", "B: rough", "45.000 s and 89.000 s", "faults[2]", "stop.at");
     }
+
+    /** Release 0.12.0 waited in vain for the restarted seeds to remove a peer that they no longer listed. */
+    @Test
+    void aRunThatHasWaitedForACorrectedCheckKeepsItsEvents() throws IOException {
+        Path record =
+                Files.copy(Path.of("src/test/resources/restarted-seeds-of-0.12.0.json"), directory.resolve("run.json"));
+
+        dsim().run("replay run.json")
+                .assertSays(
+                        ExitCode.OK,
+                        new ObjectMapper().readTree(record).get("digest").asString());
+    }
 }
