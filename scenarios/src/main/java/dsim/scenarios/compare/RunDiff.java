@@ -65,10 +65,11 @@ public final class RunDiff {
             RepeatableRun.Execution execution = run.execute(diagram.among(run.scenario()));
             RunResult result = execution.result();
             return new Side(
-                    letter + ": " + (request.source() instanceof SavedSource ? request.name() + ", " : "")
+                    letter + ": "
                             + (run.isLive() ? "live " : "")
                             + result.scenario().name() + ", seed "
                             + result.scenario().seed()
+                            + (request.source() instanceof SavedSource ? " (" + request.name() + ")" : "")
                             + request.edits().stream()
                                     .filter(each -> !each.isWithin("seed"))
                                     .map(each -> ", " + each)

@@ -87,7 +87,8 @@ class SavedFailureTest {
         dsim().run("run calm --crash p1@44s --out rough");
 
         dsim().run("diff calm rough --brief")
-                .assertSays(ExitCode.DIVERGED, "A: calm", "B: rough", "45.000 s and 89.000 s", "faults[2]", "stop.at");
+                .assertSays(
+                        ExitCode.DIVERGED, "(calm); B:", "(rough)", "45.000 s and 89.000 s", "faults[2]", "stop.at");
     }
 
     /** Release 0.12.0 waited in vain for the restarted seeds to remove a peer that they no longer listed. */
