@@ -1,6 +1,7 @@
 package dsim.scenarios.diagram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
@@ -57,6 +58,7 @@ class MarketStepsTest {
                 .read("arbitrage-slow-line.yaml", algorithms.scenarios(), changes)
                 .orThrow();
         String steps = String.valueOf(DrawnRun.of(scenario).diagram().scene().get("steps"));
+        assertFalse(steps.contains("MarketMoved"), steps);
         return Pattern.compile("in time|too late|missed")
                 .matcher(steps)
                 .results()

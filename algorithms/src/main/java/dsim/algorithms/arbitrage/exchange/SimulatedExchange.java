@@ -8,6 +8,7 @@ import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Param;
+import dsim.algorithm.Sentences;
 import dsim.algorithm.advice.Scripted;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
 import dsim.algorithms.pricefeed.ExchangeMessage.Follow;
@@ -94,6 +95,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
                 .example("nodes: {market: {run: currency-exchange, params: {script: '0,ETH/BTC,0.05,0.051'}},"
                         + " d: {run: arbitrage, params: {feed: market, exchange: kraken}}}")
                 .transport(config -> TRANSPORT)
+                .narrator(new Sentences()) // the detectors tell of the prices
                 .server()
                 .build();
     }
