@@ -23,7 +23,6 @@ public final class EventText {
 
     private static final Pattern VIRTUAL_ADDRESS = Pattern.compile("(?<!\\w\\.)\\b([A-Za-z][A-Za-z0-9_-]*):1\\b");
     private static final Pattern DURATION = Pattern.compile("\\bPT(?:-?[0-9.]+[HMS])+");
-    private static final String OPTIONAL = "Optional[";
 
     private EventText() {}
 
@@ -148,7 +147,7 @@ public final class EventText {
         if (text.contains("PT")) {
             text = DURATION.matcher(text).replaceAll(found -> duration(found.group()));
         }
-        return text.contains("Optional") ? withoutOptionals(text).replace("Optional.empty", "none") : text;
+        return text.contains("Optional") ? withoutOptionals(text) : text;
     }
 
     private static String duration(String text) {
@@ -159,19 +158,27 @@ public final class EventText {
         }
     }
 
+    /** The JDK writes {@code Optional[1]}, and the simulator in a browser writes {@code Optional.of(1)}. */
     private static String withoutOptionals(String text) {
+        return unwrapped(unwrapped(text, "Optional[", ']'), "Optional.of(", ')')
+                .replace("Optional.empty()", "none")
+                .replace("Optional.empty", "none");
+    }
+
+    private static String unwrapped(String text, String prefix, char closing) {
+        char opening = prefix.charAt(prefix.length() - 1);
         StringBuilder result = new StringBuilder();
         BitSet isOptional = new BitSet(); // the brackets that are open
         int open = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (text.startsWith(OPTIONAL, i)) {
+            if (text.startsWith(prefix, i)) {
                 isOptional.set(open++);
-                i += OPTIONAL.length() - 1;
-            } else if (c != ']' || open == 0 || !isOptional.get(--open)) {
+                i += prefix.length() - 1;
+            } else if (c != closing || open == 0 || !isOptional.get(--open)) {
                 result.append(c);
                 isOptional.clear(open);
-                open += c == '[' ? 1 : 0;
+                open += c == opening ? 1 : 0;
             }
         }
         return result.toString();

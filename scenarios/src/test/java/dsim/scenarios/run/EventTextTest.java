@@ -22,6 +22,7 @@ class EventTextTest {
     @CsvSource(delimiter = '|', textBlock = """
             Claim[other=p1:1, bound=Optional[PT0.0001S], next=Optional.empty] | Claim[other=p1, bound=100us, next=none]
             Found[peer=Optional[Peer[id=7, keys=[1, 2]]], wait=PT-1.5S]       | Found[peer=Peer[id=7, keys=[1, 2]], wait=-1.5s]
+            Vote[from=Optional.of(n1 (7)), shape=Optional.empty()]            | Vote[from=n1 (7), shape=none]
             Text[PT1S1S, PTS, Optional[, ]]]                                  | Text[PT1S1S, PTS, , ]]
             """)
     void isReadable(String subject, String readable) {
