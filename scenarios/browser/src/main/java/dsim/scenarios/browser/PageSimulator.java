@@ -28,6 +28,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Tree;
@@ -96,9 +97,10 @@ public final class PageSimulator {
             String name, String yaml, ImmutableMap<String, String> settings, String source, ParseResult parsed) {
         Scenario scenario = parsed.orThrow();
         Changes changes = Changes.in(new Changes(settings).asOverrides());
-        Command command =
-                source.isEmpty() ? command(name + ".yaml", yaml, ImmutableMap.of()) : command(source, yaml, settings);
         DrawnRun drawn = DrawnRun.of(scenario, progress(scenario));
+        Command command = source.isEmpty()
+                ? command(name + ".yaml", yaml, ImmutableMap.of(), drawn)
+                : command(source, yaml, settings, drawn);
         Document report = Untested.of(parsed.setAside())
                 .addTo(drawn.report()
                         .overrides(changes.asOverrides())
@@ -130,13 +132,20 @@ public final class PageSimulator {
         return head + "\n" + new String(SpaceTimePage.data(drawn.diagram()), StandardCharsets.ISO_8859_1);
     }
 
-    private static Command command(String source, String yaml, ImmutableMap<String, String> settings) {
+    private static Command command(String source, String yaml, ImmutableMap<String, String> settings, DrawnRun drawn) {
         ResourceLoader file = ResourceLoader.only(source, yaml.getBytes(StandardCharsets.UTF_8));
         Tree.Mapping scenario =
                 ScenarioReader.merged(source, file, Overrides.none()).orElseThrow();
         ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
         settings.forEach((path, value) -> words.addAll(
                 path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
+        // --crash and --partition would lengthen the run, but a click does not.
+        boolean addsFault = words.build().stream()
+                .anyMatch(word ->
+                        ShortOption.named(word).filter(ShortOption::isFault).isPresent());
+        if (addsFault && drawn.result().scenario().stop().at().isPresent()) {
+            words.add("--until", Quantity.DURATION.text(drawn.result().virtualNanos()));
+        }
         return new Command(words.build());
     }
 

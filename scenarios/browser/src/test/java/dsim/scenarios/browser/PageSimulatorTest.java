@@ -3,12 +3,18 @@ package dsim.scenarios.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.algorithms.bully.Bully;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PageSimulatorTest {
 
@@ -40,6 +46,33 @@ class PageSimulatorTest {
         assertEquals(
                 faults(SCENARIO.substring(SCENARIO.indexOf("faults:"))),
                 faults(PageSimulator.edit("test", changed, SCENARIO, "faults-", "4")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"finally: leader-agreed", "eventually: leader-agreed, within: 1ms, after: crash"})
+    void theCommandAfterAClickRepeatsTheRun(String check, @TempDir Path directory) throws IOException {
+        String yaml = "{seed: 1, stop: {done-between: 30s..60s}, nodes: {p: {run: bully, count: 3}}, expect: [{" + check
+                + "}]}";
+        Files.writeString(directory.resolve("test.yaml"), yaml);
+        String page = PageSimulator.run("test", yaml, "faults=[{at: 5s, crash: p3}]", "test.yaml");
+        ProcessBuilder dsim = new ProcessBuilder((field("command", page) + " --json").split(" "));
+        dsim.command().set(0, Path.of("target/dsim").toAbsolutePath().toString());
+
+        byte[] output =
+                dsim.directory(directory.toFile()).start().getInputStream().readAllBytes();
+
+        String report = new String(output, StandardCharsets.UTF_8);
+        assertEquals(field("digest", page), field("digest", report));
+        assertEquals(field("outcome", page), field("verdict", report));
+    }
+
+    private static String field(String name, String json) {
+        return Pattern.compile('"' + name + "\": ?\"(.*?)\"")
+                .matcher(json)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     private static String faults(String text) {
