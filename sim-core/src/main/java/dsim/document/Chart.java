@@ -83,7 +83,7 @@ public record Chart(
             return this;
         }
 
-        /** Adds a horizontal line at a value of y. */
+        /** Adds a horizontal line at a value of y. A line that would flatten the data is only named in the legend. */
         public Builder level(double value, String label) {
             rules.add(new Rule(false, value, label));
             return this;
