@@ -57,6 +57,13 @@ class GossipLabNumbersTest {
                 .prints("40 duplicates among the 64 copies", "4 links between 4 peers", "3, 2, 2, 1.");
     }
 
+    @Test
+    void withoutLatencyAllPeersHaveAMessageAtOnce() {
+        small("nodes.peer.count=4", "faults=[]", "network.latency=0ms")
+                .hasVerdict("pass")
+                .has("/metrics/gossip.coverage-over-time/0.000000", 1);
+    }
+
     /** The fit is α = 1 + n / Σ ln(k / x-min), over the n degrees from x-min up. */
     @Test
     void alphaFollowsFromThePrintedDegrees() {

@@ -248,7 +248,8 @@ final class Deliveries implements TraceSink {
             long delay = step * (latencyNanos.getMaxValue() / CURVE_STEPS + 1);
             curve.put(Numbers.fixed(delay / NANOS, 6), latencyNanos.getCountBetweenValues(0, delay) / audience);
         }
-        return new Measurement(latencyNanos.getTotalCount(), OptionalDouble.empty(), curve.buildOrThrow());
+        // Steps that are shorter than a microsecond share a name.
+        return new Measurement(latencyNanos.getTotalCount(), OptionalDouble.empty(), curve.buildKeepingLast());
     }
 
     /** Time in seconds from the origination of a message to each delivery, to three digits; the value is the median. */
