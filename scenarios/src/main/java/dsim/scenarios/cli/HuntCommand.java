@@ -134,12 +134,15 @@ final class HuntCommand implements Callable<Integer> {
         try (Interruption interruption = new Interruption(console)) {
             Stages stages = new Stages(console, interruption);
             SeedSearch seedSearch = new SeedSearch(hunt);
+            // --for asks for a failure rate, so a saved failure must not replace the search.
+            boolean beginsAsWritten = savedSeed().isPresent() && atMost.isEmpty();
+            boolean endsAsWritten = hunt.seeds() == 1 || (savedSeed().isPresent() && atMost.isPresent());
             Optional<Document> asWritten =
-                    savedSeed().flatMap(any -> failureAsWritten(hunt, reading, stages, interruption));
+                    beginsAsWritten ? failureAsWritten(hunt, reading, stages, interruption) : Optional.empty();
             if (asWritten.isEmpty()) {
                 search(seedSearch, hunt, atMost, stages, interruption);
             }
-            if (hunt.seeds() == 1 && seedSearch.result().firstFailing().isEmpty()) {
+            if (endsAsWritten && seedSearch.result().firstFailing().isEmpty()) {
                 asWritten = failureAsWritten(hunt, reading, stages, interruption)
                         .map(report ->
                                 report.with(Answer.of("Seed " + hunt.firstSeed() + " fails only without variations.")));

@@ -1,6 +1,8 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.base.Ticker;
 import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -31,5 +33,12 @@ class SeedAsWrittenTest {
         lab.dsim("hunt s.yaml --seeds 1 --no-shrink").assertSays(1, "only without variations");
 
         lab.dsim("run hunt-s-1.yaml").assertSays(1);
+
+        // With --for, the varied seeds come first, because the user asks for their failure rate.
+        lab.dsim("run s.yaml --seed 1 --out saved").assertSays(1);
+        Shell.in(directory)
+                .with(Ticker.systemTicker())
+                .run("hunt saved --run-programs --for 1ms --jobs 1 --no-shrink".split(" ", -1))
+                .assertSays(1, "only without variations");
     }
 }
