@@ -301,7 +301,7 @@ final class SweepCommand implements Callable<Integer> {
             }
             SweepReport report = new SweepReport(
                     result,
-                    changed.get().facts(),
+                    changed.get().facts(plan.points().get(0).values()),
                     !vary.isEmpty() || changed.get().varies(),
                     this::again);
             Document document = untested.addTo(report.document());
@@ -342,9 +342,10 @@ final class SweepCommand implements Callable<Integer> {
                         .build());
     }
 
+    /** The cut of a saved run needs no option, because each command finds it in the record. */
     private ImmutableList<String> common(List<String> changes) {
-        return ImmutableList.copyOf(Iterables.concat(
-                changes, consent.get().arguments(), changed.get().request().argumentsOfEnd()));
+        List<String> end = until.map(time -> List.of("--until", time)).orElse(List.of());
+        return ImmutableList.copyOf(Iterables.concat(changes, consent.get().arguments(), end));
     }
 
     private ImmutableList<String> arguments() {

@@ -56,12 +56,12 @@ public record Grid(Request request, ImmutableList<Setting> settings) {
         return request;
     }
 
-    /** The values that override the scenario file in all runs. */
-    public ImmutableList<Fact> facts() {
-        return request.unchanged()
-                .with(request.edits())
-                .withEnd(request.until())
-                .facts();
+    /** The values that override the scenario file in all runs. If the points set the end, the cut of a saved run no longer applies. */
+    public ImmutableList<Fact> facts(Map<String, String> anyPoint) {
+        boolean replacesCut = !at(anyPoint).end().equals(request.end());
+        return request.unchanged().with(request.edits()).withEnd(request.until()).facts().stream()
+                .filter(fact -> !(replacesCut && fact.key().equals("stop.at")))
+                .collect(ImmutableList.toImmutableList());
     }
 
     public boolean varies() {

@@ -102,4 +102,27 @@ class SavedFailureTest {
                         ExitCode.OK,
                         new ObjectMapper().readTree(record).get("digest").asString());
     }
+
+    @Test
+    void aSweepThatVariesTheEndOfACutRunOffersItsOwnRuns() {
+        dsim().run("run bully-leader-crash --until 2s --out cut");
+        String sweep = "sweep cut --seeds 10152 --vary stop.at=45s";
+
+        String again = dsim().run(sweep)
+                .out()
+                .lines()
+                .filter(line -> line.contains("dsim run cut"))
+                .map(line -> line.substring(line.indexOf("run cut")))
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals(
+                45_000_000_000L, dsim().json(again).required("virtualNanos").asLong());
+        assertFalse(dsim().json(sweep).path("overrides").has("stop.at"));
+        assertEquals(
+                "2s",
+                dsim().json("sweep cut --seeds 1")
+                        .requiredAt("/overrides/stop.at")
+                        .asString());
+    }
 }
