@@ -43,7 +43,8 @@ public final class FirstContact implements TraceSink {
         } else if (subject instanceof Rejected rejected) {
             outage = Optional.of(new Outage.Rejection(rejected.error()));
         } else if (subject instanceof PairsChosen chosen) {
-            mistake = mistakeIn(chosen);
+            outage = outage.filter(past -> !(past instanceof Outage.Disconnection)); // this connection works
+mistake = mistakeIn(chosen);
             isDone = mistake.isPresent();
         } else if (subject instanceof Interrupted interrupted) {
             outage = Optional.of(interrupted.cause());
