@@ -66,9 +66,7 @@ final class RealTcp {
         List<ExpectationSpec> claims = result.scenario().claims();
         List<Verdict> verdicts = new ArrayList<>(result.verdicts());
         for (int i = 0; i < claims.size(); i++) {
-            if (checkOf(claims.get(i))
-                    .filter(check -> check.definition().has(Trait.NEEDS_NETWORK))
-                    .isPresent()) {
+            if (needsNetwork(claims.get(i))) {
                 verdicts.set(
                         i,
                         Verdict.of(
@@ -81,6 +79,12 @@ final class RealTcp {
             }
         }
         return UntestedChecks.with(result, result.outcome(), ImmutableList.copyOf(verdicts));
+    }
+
+    static boolean needsNetwork(ExpectationSpec claim) {
+        return checkOf(claim)
+                .filter(check -> check.definition().has(Trait.NEEDS_NETWORK))
+                .isPresent();
     }
 
     private static Optional<Check<?>> checkOf(ExpectationSpec claim) {

@@ -1,6 +1,7 @@
 package dsim.scenarios.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ class LiveModelIT {
                 List.of("pass", "fail"),
                 List.of(live, model.get("verdict").asString()),
                 model.get("checks").toString());
+        assertFalse(model.get("checks").toString().contains("within-bandwidth"), "the model has no bandwidths");
         assertEquals(live, model.at("/comparison/0/saved").asString());
     }
 }
