@@ -73,7 +73,7 @@ public final class SavedComparison {
             }
         } else {
             comparison.compareWith(
-                    request.edits().size() > 1 ? "the model without any of these changes" : "the unchanged model",
+                    request.edits().size() > 1 ? "the model before all changes" : "the unchanged model",
                     "unchanged",
                     Span.runBeside(now, request.unchangedFor(comparison.end()), interruption));
         }

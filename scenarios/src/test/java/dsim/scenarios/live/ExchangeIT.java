@@ -293,6 +293,16 @@ class ExchangeIT {
         }
     }
 
+    @Test
+    void forgetsAServerErrorWhenTheNextAttemptWorks() throws Exception {
+        try (Running run = kraken("--fee 2%")) {
+            server.accept().respond("503 Busy");
+            subscribe();
+
+            assertEquals(-1, finish(run, "PairsChosen", 4).getString("summary").indexOf("HTTP"));
+        }
+    }
+
     /** In an ordinary market, many short cycles pay before fees, and none after them. */
     @Test
     void showsOnOneScreenWhatASlowerLineCosts() throws Exception {
