@@ -114,6 +114,9 @@ class PublicInterfaceTest {
     @Test
     void keepsJsonFieldsAndExitCodesOfCalls() throws IOException {
         Files.writeString(directory.resolve("degrees.txt"), "1\n1\n1\n1\n2\n2\n3\n5\n9\n30\n".repeat(10));
+        Files.copy(
+                LISTINGS.resolveSibling("releases/0.13.0/recordings/live-run-only.rec"),
+                directory.resolve("one-node.rec"));
         Listing offered = new Listing();
 
         for (String call : Files.readAllLines(LISTINGS.resolve("calls.txt"))) {

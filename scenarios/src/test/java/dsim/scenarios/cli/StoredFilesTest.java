@@ -48,6 +48,7 @@ class StoredFilesTest {
     private static final String ELEVENTH = "0.10.0";
     private static final String TWELFTH = "0.11.0";
     private static final String THIRTEENTH = "0.12.0";
+    private static final String FOURTEENTH = "0.13.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -71,7 +72,8 @@ class StoredFilesTest {
                 TENTH,
                 ELEVENTH,
                 TWELFTH,
-                THIRTEENTH)) {
+                THIRTEENTH,
+                FOURTEENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -206,13 +208,26 @@ class StoredFilesTest {
         shell.run("replay", THIRTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "changed-record", "kept-time"})
+    void ofTheFourteenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", FOURTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    /** The scenario lasts 4 s, and the later of the two added faults ends at 6 s. */
+    @Test
+    void includeTheEditsOfARecord() {
+        shell.run("run", FOURTEENTH + "/changed-record", "--crash", "p1@5s+1s")
+                .assertSays(ExitCode.OK, "10.000 s of virtual time");
+    }
+
     @Test
     void nameTheCorrectionOfAnswersThatWereDecodedAsRequests() {
         shell.run("replay", ELEVENTH + "/cristian-lab").assertSays(ExitCode.DIVERGED, "dsim, revision 18");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH})
+    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH, FOURTEENTH})
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -222,7 +237,21 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH})
+    @ValueSource(
+            strings = {
+                THIRD,
+                FOURTH,
+                FIFTH,
+                SIXTH,
+                SEVENTH,
+                EIGHTH,
+                NINTH,
+                TENTH,
+                ELEVENTH,
+                TWELFTH,
+                THIRTEENTH,
+                FOURTEENTH
+            })
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
