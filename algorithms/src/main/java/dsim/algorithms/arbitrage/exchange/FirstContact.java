@@ -44,7 +44,7 @@ public final class FirstContact implements TraceSink {
             outage = Optional.of(new Outage.Rejection(rejected.error()));
         } else if (subject instanceof PairsChosen chosen) {
             outage = outage.filter(past -> !(past instanceof Outage.Disconnection)); // this connection works
-mistake = mistakeIn(chosen);
+            mistake = mistakeIn(chosen);
             isDone = mistake.isPresent();
         } else if (subject instanceof Interrupted interrupted) {
             outage = Optional.of(interrupted.cause());
