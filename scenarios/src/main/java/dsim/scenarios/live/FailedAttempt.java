@@ -18,7 +18,8 @@ public final class FailedAttempt {
     private FailedAttempt() {}
 
     /**
-     * Whether a file contains a failed attempt at the same command or scenario. An unfinished recording may still be in use.
+     * Whether a file contains a failed attempt at the same command or scenario. An unfinished recording may still be in use,
+     * and an edited recording contains the user's work.
      *
      * <p>A scenario may be complete without any message. So its run counts as a failed attempt only if it has nodes in other processes, or if
      * one of its calls has failed.
@@ -47,7 +48,10 @@ public final class FailedAttempt {
         boolean hasFailedCall = false;
         for (Optional<Map<?, ?>> line = lines.next(); line.isPresent(); line = lines.next()) {
             if (line.get().containsKey("ended")) {
-                return (needsOthers || hasFailedCall) && lines.next().isEmpty();
+                return (needsOthers || hasFailedCall)
+                        && lines.areIntact(line.get(), /* isHashRequired= */ true)
+                        && !lines.lacksLineEnd()
+                        && lines.next().isEmpty();
             }
             Input input = StepJson.read(line.get()).input();
             if (input instanceof Input.Unsent || input instanceof Input.Ended) {

@@ -38,6 +38,11 @@ final class RecordLines {
         return number;
     }
 
+    /** Whether the last line that was read is not terminated. */
+    boolean lacksLineEnd() {
+        return lacksEnd;
+    }
+
     /** Reads the first line, which is required. */
     Map<?, ?> first() throws BrokenRecordException, IOException {
         return next().orElseThrow(() -> new BrokenRecordException("the first line is incomplete"));

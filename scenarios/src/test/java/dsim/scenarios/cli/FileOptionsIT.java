@@ -39,6 +39,7 @@ class FileOptionsIT {
 
     /** Every other option that takes a path counts as an output. */
     private static final Set<String> INPUTS = Set.of(
+            "--addresses",
             "--against",
             "--seeds-from",
             "--reference",
