@@ -122,7 +122,11 @@ public final class RunDiff {
         String summary = isSame
                 ? "all events are the same"
                 : "the digests differ; run again by this version, both have the same events";
-        Answer answer = Answer.of(settings(a, b), verdicts(a, b), changedMetrics(compared.different()))
+        Answer answer = Answer.of(
+                        settings(a, b),
+                        verdicts(a, b),
+                        changedMetrics(compared.different()),
+                        a.span().warning(b.span()).orElse(""))
                 .showing(metrics(
                         "Metrics " + a.span().beside(b.span()),
                         compared.different().isEmpty() ? List.of() : compared.leading(METRICS_MAX)));

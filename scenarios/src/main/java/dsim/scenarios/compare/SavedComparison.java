@@ -111,11 +111,11 @@ public final class SavedComparison {
         } else if (!isSame || !stored.changedIn(resultsNow).isEmpty()) {
             compareWithRecord(stored, span);
         }
-        if (unchanged.isPresent()
-                && !stored.get(VERDICT).equals(unchanged.get().outcome().toString())) {
-            sentences.add("The saved run itself ended at " + RunReport.time(span.nanos()) + ", with the verdict "
-                    + stored.get(VERDICT) + ".");
-        }
+        unchanged.ifPresent(run -> sentences.add("The saved run itself lasted " + RunReport.time(span.nanos())
+                + " instead of " + RunReport.time(run.virtualNanos())
+                + (stored.get(VERDICT).equals(run.outcome().toString())
+                        ? "."
+                        : ", and its verdict was " + stored.get(VERDICT) + ".")));
         if (isSame) {
             sentences.add("This run has the same events as the saved run.");
             return;
@@ -179,6 +179,7 @@ public final class SavedComparison {
         metrics.leading(METRICS_MAX)
                 .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
         sections.add(table.build());
+        span.warning(Span.of(now)).ifPresent(sentences::add);
         if (request.source() instanceof RecordSource
                 || !metrics.beginsWithZeros()
                 || !other.get(VERDICT).equals(resultsNow.get(VERDICT))) {

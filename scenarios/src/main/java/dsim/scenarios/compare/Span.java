@@ -47,4 +47,12 @@ public record Span(long nanos) {
                 ? "over the same " + RunReport.time(other.nanos)
                 : "over different times, " + RunReport.time(nanos) + " and " + RunReport.time(other.nanos);
     }
+
+    /** A sentence for the answer if two spans differ. JSON has the answer, but no headings. */
+    Optional<String> warning(Span other) {
+        return isLike(other)
+                ? Optional.empty()
+                : Optional.of("Counts grow with time, and the runs last " + RunReport.time(nanos) + " and "
+                        + RunReport.time(other.nanos) + ".");
+    }
 }

@@ -103,7 +103,8 @@ class RevisionsTest {
 
         Shell later = with(withCheck(true).revision(2, "an alarm is always ready", "ready"));
 
-        later.run("replay", "waited").assertSays(ExitCode.DIVERGED, "alarm, revision 2");
+        later.run("replay", "waited").assertSays(ExitCode.OK, "identical", "alarm, revision 2");
+        later.run("run", "wait.yaml", "--out", "waited").assertSays(ExitCode.DIVERGED, "alarm, revision 2");
     }
 
     private static Algorithm.Builder<Config, Ring, Ring> withCheck(boolean holds) {

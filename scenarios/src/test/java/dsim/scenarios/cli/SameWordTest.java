@@ -92,7 +92,7 @@ class SameWordTest {
     void helpAndListsLeadOn() {
         assertEquals(dsim("live bitcoin --help"), dsim("help live bitcoin"));
         dsim("list election").assertSays(ExitCode.OK, "ring-process-five-starts", "bully-coordinator-collapses");
-        dsim("run bully").assertSays(ExitCode.USAGE, "gcd-birthday-election", "bully-coordinator-collapses");
+        dsim("run elections").assertSays(ExitCode.USAGE, "gcd-birthday-election", "bully-coordinator-collapses");
     }
 
     @Test
