@@ -73,7 +73,7 @@ public final class SavedComparison {
             }
         } else {
             comparison.compareWith(
-                    request.edits().size() > 1 ? "the model before all changes" : "the unchanged model",
+                    "the model without any change",
                     "unchanged",
                     Span.runBeside(now, request.unchangedFor(comparison.end()), interruption));
         }
@@ -102,9 +102,10 @@ public final class SavedComparison {
                 !saved.stored().origin().corrections(saved.scenario()).isEmpty();
         boolean isSame = saved.record().digest().equals(now.digest());
         Optional<RunResult> unchanged = Optional.empty();
+        Digest digest = new Digest(); // the result of an evaluation has no checkpoints
         if (!span.suits(now)) {
             unchanged =
-                    Optional.of(ScenarioRun.evaluate(request.unchangedFor(end()).until(end()), interruption));
+                    Optional.of(ScenarioRun.evaluate(request.unchangedFor(end()).until(end()), digest, interruption));
             compareWith("the saved scenario", "unchanged", unchanged.get());
         } else if (!isSame && isCorrected && request.isChanged()) {
             compareWithRecord(Results.of(ScenarioRun.evaluate(saved.scenario(), interruption)), span);
@@ -123,7 +124,7 @@ public final class SavedComparison {
         unchanged
                 .filter(run -> !run.digest().equals(now.digest()))
                 .ifPresentOrElse(
-                        run -> addParting("the unchanged run", run.scenario(), run.marks()),
+                        run -> addParting("the unchanged run", run.scenario(), digest.checkpoints()),
                         () -> addParting(
                                 "the saved run",
                                 saved.scenario(),
