@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.Document;
@@ -23,6 +24,7 @@ import dsim.scenarios.cli.option.SingleSeed;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.record.JournalPlace;
 import dsim.scenarios.cli.record.ProgramConsent;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.model.RunMetrics;
@@ -333,19 +335,17 @@ final class SweepCommand implements Callable<Integer> {
 
     /** The command that reproduces one run. */
     private dsim.document.Command again(String seed, List<String> settings) {
+        Request request = changed.get().request();
         return console.call()
                 .with(ImmutableList.<String>builder()
                         .add("run", options.nameOrFile())
-                        .addAll(common(changed.get().request().argumentsBefore(settings)))
+                        .addAll(request.argumentsBefore(settings))
+                        .addAll(consent.get().arguments())
+                        .addAll(request.with(Lists.transform(settings, Edit::set))
+                                .argumentsOfEnd())
                         .add("--seed", seed)
                         .addAll(changed.get().argumentsOf(settings))
                         .build());
-    }
-
-    /** The cut of a saved run needs no option, because each command finds it in the record. */
-    private ImmutableList<String> common(List<String> changes) {
-        List<String> end = until.map(time -> List.of("--until", time)).orElse(List.of());
-        return ImmutableList.copyOf(Iterables.concat(changes, consent.get().arguments(), end));
     }
 
     private ImmutableList<String> arguments() {
@@ -356,7 +356,8 @@ final class SweepCommand implements Callable<Integer> {
         seedsFrom.ifPresent(given -> arguments.add("--seeds-from", given));
         column.ifPresent(given -> arguments.add("--column", given));
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));
-        return SingleSeed.asRange(
-                arguments.addAll(common(changed.get().arguments())).build());
+        arguments.addAll(changed.get().arguments()).addAll(consent.get().arguments());
+        until.ifPresent(given -> arguments.add("--until", given));
+        return SingleSeed.asRange(arguments.build());
     }
 }

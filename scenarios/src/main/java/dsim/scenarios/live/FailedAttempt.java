@@ -50,8 +50,7 @@ public final class FailedAttempt {
             if (line.get().containsKey("ended")) {
                 return (needsOthers || hasFailedCall)
                         && lines.areIntact(line.get(), /* isHashRequired= */ true)
-                        && !lines.lacksLineEnd()
-                        && lines.next().isEmpty();
+                        && lines.isAtEnd();
             }
             Input input = StepJson.read(line.get()).input();
             if (input instanceof Input.Unsent || input instanceof Input.Ended) {

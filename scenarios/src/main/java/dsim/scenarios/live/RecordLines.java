@@ -38,9 +38,9 @@ final class RecordLines {
         return number;
     }
 
-    /** Whether the last line that was read is not terminated. */
-    boolean lacksLineEnd() {
-        return lacksEnd;
+    /** Whether the text ends exactly with the line end of the last line that was read. */
+    boolean isAtEnd() throws BrokenRecordException, IOException {
+        return !lacksEnd && rawLine().isEmpty() && lacksEnd;
     }
 
     /** Reads the first line, which is required. */

@@ -198,7 +198,7 @@ public record Request(RequestReader reader, RunSource source, Overrides override
     }
 
     /** The option that repeats the {@link #end}. */
-    private List<String> argumentsOfEnd() {
+    public List<String> argumentsOfEnd() {
         return endText().map(end -> List.of("--until", end)).orElse(List.of());
     }
 
