@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * one process can open the file at a time.
  *
  * <p>The key of a run is its seed and a hash of the resolved scenario and its programs. Runs of an edited scenario are therefore not reused. The
- * first line identifies the build of the program; another build leaves the file as it is.
+ * first line identifies the build of the program; another build leaves the file as it is. Journals of one build can be concatenated.
  */
 public final class Journal implements Closeable {
 
