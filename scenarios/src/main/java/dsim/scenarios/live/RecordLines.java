@@ -38,9 +38,9 @@ final class RecordLines {
         return number;
     }
 
-    /** Whether the text ends exactly with the line end of the last line that was read. */
-    boolean isAtEnd() throws BrokenRecordException, IOException {
-        return !lacksEnd && rawLine().isEmpty() && lacksEnd;
+    /** Whether the text ends exactly with the line end of the last line that was read. Read no line afterwards. */
+    boolean isAtEnd() throws IOException {
+        return !lacksEnd && from == to && text.read() < 0;
     }
 
     /** Reads the first line, which is required. */

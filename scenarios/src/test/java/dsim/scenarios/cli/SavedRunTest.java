@@ -317,4 +317,21 @@ class SavedRunTest {
         assertTrue(Files.readAllLines(directory.resolve("mine.yaml"))
                 .containsAll(shipped.lines().filter(line -> line.contains("#")).toList()));
     }
+
+    /** Half a second after the crash, the nodes still follow the dead leader, so the cut run fails. */
+    @Test
+    void aSweepThatMovesAFaultOfACutRunOffersItsOwnRuns() throws IOException {
+        Files.writeString(
+                directory.resolve("vote.yaml"),
+                "{stop: {at: 40s}, nodes: {p: {run: bully, count: 7}}, expect: [{finally: leader-agreed}]}");
+        dsim("run vote.yaml --until 20s --out cut");
+
+        JsonNode sweep = json("sweep cut --seeds 1 --crash p7@10s --vary faults[0].at=19.5s");
+
+        String offered = sweep.requiredAt("/failures/0/replay").asString().substring("dsim ".length());
+        Shell.in(directory)
+                .run(DocsTest.words(offered))
+                .assertSays(
+                        ExitCode.FAILED, sweep.requiredAt("/results/0/digest").asString());
+    }
 }

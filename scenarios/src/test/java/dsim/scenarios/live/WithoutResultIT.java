@@ -1,5 +1,6 @@
 package dsim.scenarios.live;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dsim.scenarios.cli.console.ExitCode;
@@ -100,6 +101,22 @@ class WithoutResultIT {
             }
 
             live("run x.yaml --for 1ms --record x.rec", server).assertSays(ExitCode.OK);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a note", "a note\n", "\n"})
+    void replaceNoRecordingToWhichTextWasAppended(String appended) throws IOException {
+        Path file = directory.resolve("x.rec");
+        String command = "gcd SERVER --for 1ms --record x.rec";
+        try (ServerSocket silent = server()) {
+            live(command, silent).assertSays(ExitCode.UNREACHABLE);
+            String edited = Files.readString(file) + appended;
+            Files.writeString(file, edited);
+
+            live(command, silent).assertSays(ExitCode.USAGE);
+
+            assertEquals(edited, Files.readString(file));
         }
     }
 

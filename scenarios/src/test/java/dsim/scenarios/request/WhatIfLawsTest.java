@@ -202,6 +202,16 @@ class WhatIfLawsTest {
         assertNotEquals(changed.at("/comparison/1/now"), changed.at("/comparison/1/saved"));
     }
 
+    /** A run of this size keeps checkpoints for only some of its events. */
+    @Test
+    void aLargeRunPartsAtItsAddedFault() {
+        dsim().run("run bully-leader-crash --nodes 40 --out saved");
+
+        JsonNode changed = dsim().json("run saved --crash p1@44s");
+
+        assertEquals(44_000_000_000L, changed.required("partsAtNanos").asLong());
+    }
+
     @Test
     void aLowerLimitOfEventsDoesNotFailTheUnchangedRun() {
         dsim().run("run bully-leader-crash --out saved");
