@@ -43,7 +43,7 @@ final class ArbitrageAppearances implements Function<TraceEvent, Map<Address, Ap
 
     private static final Address CYCLE = Address.of("(cycle)", 0);
 
-    /** What the cycle in the ring is. Without a legend, it is drawn grey. */
+    /** The status of the cycle in the ring. A cycle without a legend is drawn grey. */
     private enum Status {
         NEAREST_MISS(" after fees", "in the nearest miss so far"),
         PROFITABLE("", "in the latest cycle, while it is profitable"),

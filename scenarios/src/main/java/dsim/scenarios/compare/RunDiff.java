@@ -173,7 +173,7 @@ public final class RunDiff {
         Object ofB = b.results().get(Results.Key.of(Results.VERDICT));
         return ofA.equals(ofB)
                 ? "The verdict of both runs is " + ofA + "."
-                : "The verdict of A is " + ofA + ", and that of B is " + ofB + ".";
+                : "The verdict of A is " + ofA + ", and the verdict of B is " + ofB + ".";
     }
 
     private static String changedMetrics(List<ComparedMetrics.Pair> different) {

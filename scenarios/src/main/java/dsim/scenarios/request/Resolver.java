@@ -24,7 +24,7 @@ import java.util.Optional;
 /** Finds out what an argument names, and reads each source once. Methods that return a request refuse an argument that names no source. */
 public final class Resolver {
 
-    /** What an argument can name. */
+    /** The kinds of sources that an argument can name. */
     public enum Kind {
         SHIPPED,
         FILE,
@@ -68,7 +68,7 @@ public final class Resolver {
         return new Resolver(workspace, consent, new ScenarioReader(workspace.algorithms()).live(ImmutableMap.of()));
     }
 
-    /** What an argument names. A shipped scenario comes first, then a file or a directory, and last the short name of a lab. */
+    /** Classifies an argument. A shipped scenario comes first, then a file or a directory, and last the short name of a lab. */
     public static Kind kindOf(Workspace workspace, String argument) {
         if (workspace.algorithms().scenarios().has(argument)) {
             return Kind.SHIPPED;

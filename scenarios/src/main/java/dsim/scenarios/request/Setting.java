@@ -7,7 +7,7 @@ import dsim.scenarios.workspace.UsageException;
 import java.util.List;
 
 /**
- * What a short option or the option of a parameter sets.
+ * The values of a scenario that a short option, or the option of a parameter, sets.
  *
  * @param paths a parameter has a path in each group; a sweep names it by the first path
  * @param values only a sweep has several values

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a name means, and what an offered command does. The oracle is the command that spells everything out. */
+/** Tests the meaning of names, and the commands that errors offer. The oracle is the command that spells everything out. */
 class NamesTest {
 
     @TempDir
