@@ -10,6 +10,7 @@ import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.MarketMoved;
 import dsim.algorithms.arbitrage.exchange.PriceScript;
 import dsim.algorithms.arbitrage.exchange.SimulatedExchange;
+import dsim.algorithms.pricefeed.ExchangeMessage.Follow;
 import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
 import dsim.trace.TraceEvent;
 import java.util.ArrayDeque;
@@ -23,7 +24,8 @@ import java.util.Set;
 
 /**
  * One detector's chances to profit on a simulated exchange, as far as they are known during the run. The picture needs each outcome when
- * it happens, whereas {@link Delays} looks back at the end.
+ * it happens, whereas {@link Delays} looks back at the end. So a cycle whose prices are still under way when the run ends gets no outcome
+ * here.
  */
 final class Chances {
 
@@ -41,7 +43,7 @@ final class Chances {
     private final Set<Beginning> seen = new HashSet<>();
     private int publishedRow;
     private int receivedRow;
-    private boolean isDown = true;
+    private boolean isSubscribed;
 
     Chances(Address detector, ArbitrageConfig config, List<Record> otherConfigs) {
         this.detector = detector;
@@ -55,8 +57,10 @@ final class Chances {
         if (event.subject() instanceof MarketMoved moved && exchange.equals(Optional.of(event.node()))) {
             onMove(moved.prices(), event.timeNanos());
         } else if (event.node().equals(detector)) {
-            if (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.START) {
-                isDown = event.kind() == TraceEvent.Kind.CRASH;
+            if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof Interrupted) {
+                isSubscribed = false;
+            } else if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof Follow) {
+                isSubscribed = true;
             } else if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Prices prices) {
                 receivedRow = prices.row();
             } else if (event.subject() instanceof CycleFound found) {
@@ -64,11 +68,9 @@ final class Chances {
                         .ifPresent(window -> seen.add(new Beginning(window.route(), window.fromNanos())));
             } else if (event.subject() instanceof QuotesReceived) {
                 return missedUpTo(market.nanosOf(receivedRow));
-            } else if (event.subject() instanceof Interrupted) {
-                return missedUpTo(event.timeNanos());
             }
         }
-        return isDown ? missedUpTo(event.timeNanos()) : ImmutableList.of();
+        return isSubscribed ? ImmutableList.of() : missedUpTo(event.timeNanos());
     }
 
     private void onMove(Prices prices, long nanos) {

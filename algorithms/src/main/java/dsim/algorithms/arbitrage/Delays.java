@@ -1,6 +1,5 @@
 package dsim.algorithms.arbitrage;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
@@ -42,9 +41,17 @@ final class Delays implements ReportObserver {
     private static final int SHOWN_MAX = 6;
 
     private enum Outcome {
-        IN_TIME,
-        ALREADY_ENDED,
-        MISSED
+        IN_TIME("in time", "in time"),
+        TOO_LATE("too late", "already ended"),
+        MISSED("missed", "missed");
+
+        final String shown;
+        final String inJson;
+
+        Outcome(String shown, String inJson) {
+            this.shown = shown;
+            this.inJson = inJson;
+        }
     }
 
     /**
@@ -65,8 +72,7 @@ final class Delays implements ReportObserver {
 
         Outcome outcome() {
             return seenNanos
-                    .map(seen ->
-                            seen < window.toNanos().orElse(Long.MAX_VALUE) ? Outcome.IN_TIME : Outcome.ALREADY_ENDED)
+                    .map(seen -> seen < window.toNanos().orElse(Long.MAX_VALUE) ? Outcome.IN_TIME : Outcome.TOO_LATE)
                     .orElse(Outcome.MISSED);
         }
     }
@@ -187,7 +193,7 @@ final class Delays implements ReportObserver {
         Answer answer = Answer.of(
                 "Of " + Numbers.counted(all.size(), "chance") + " to profit, the "
                         + (views.size() == 1 ? "detector" : "detectors") + " saw " + count(all, Outcome.IN_TIME)
-                        + " in time, " + count(all, Outcome.ALREADY_ENDED) + " after the cycle had ended, and "
+                        + " in time, " + count(all, Outcome.TOO_LATE) + " after the cycle had ended, and "
                         + count(all, Outcome.MISSED) + " not at all.",
                 unreceived == 0
                         ? ""
@@ -228,10 +234,8 @@ final class Delays implements ReportObserver {
                 .with(
                         Column.numbers("delay", "delay", "s"),
                         each -> each.delayNanos().map(Value.Time::new))
-                .words(
-                        "outcome",
-                        "outcome",
-                        each -> Ascii.toLowerCase(each.outcome().name()).replace('_', ' '))
+                .words("outcome", "", each -> each.outcome().inJson)
+                .words("", "outcome", each -> each.outcome().shown)
                 .build();
     }
 }

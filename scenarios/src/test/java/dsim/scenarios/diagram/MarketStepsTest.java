@@ -35,6 +35,15 @@ class MarketStepsTest {
                         Overrides.none().withSet("network.latency=" + latency).withSet("faults=" + faults)));
     }
 
+    /** The partition begins before the second cycle, and the detector restarts after the third cycle. */
+    @Test
+    void aDetectorThatCannotConnectMissesAllFurtherCycles() {
+        String faults = "faults=[{at: 3500ms, partition: [detector, all]}, {at: 6s, for: 1s, crash: detector}]";
+
+        assertEquals(
+                "in time, missed, missed, missed", outcomesWith(Overrides.none().withSet(faults)));
+    }
+
     /** The line takes 150 ms, so the last price changes at the instant of the find. */
     @Test
     void aFindIsInTimeIfItsCycleSurvivesASimultaneousMove() {
