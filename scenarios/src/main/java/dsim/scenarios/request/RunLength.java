@@ -12,11 +12,12 @@ import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rule for the length of a run: after the last added fault, it gets its usual length, so that the nodes can notice and recover. */
-final class RunLength {
+public final class RunLength {
 
     /** A partition shows only when a message meets it, and an idle client may be silent for a minute. */
     private static final Duration LASTING_PARTITION_MIN = Duration.ofSeconds(90);
@@ -48,21 +49,25 @@ final class RunLength {
                 || stop.value("when").isPresent()) {
             return Optional.empty();
         }
-        String key = Stream.of("at", "done-between")
-                .filter(each -> stop.value(each).isPresent())
-                .findFirst()
-                .orElse("at-least");
-        boolean awaitsMessage = !key.equals("at")
+        boolean awaitsMessage = stop.value("at").isEmpty()
                 && faults(all).stream()
                         .anyMatch(fault -> fault.option() == ShortOption.PARTITION
                                 && fault.lasting().isEmpty());
         Duration least = awaitsMessage ? LASTING_PARTITION_MIN : Duration.ZERO;
+        return movedEnd(stop, end -> endOfFaults(all).plus(Comparators.max(end.minus(endOfFaults(earlier)), least)));
+    }
+
+    /** The edit that moves each time of a scenario's {@code stop}; empty if the end has no valid time. */
+    public static Optional<Edit> movedEnd(Tree.Mapping stop, UnaryOperator<Duration> move) {
+        String key = Stream.of("at", "done-between")
+                .filter(each -> stop.value(each).isPresent())
+                .findFirst()
+                .orElse("at-least");
         try {
             return Optional.of(Edit.ofDsim(Splitter.on("..")
                     .trimResults()
                     .splitToStream(stop.text(key).orElse(""))
-                    .map(end -> ValueTypes.DURATION.parse(end).minus(endOfFaults(earlier)))
-                    .map(usual -> FaultPlan.text(endOfFaults(all).plus(Comparators.max(usual, least))))
+                    .map(end -> FaultPlan.text(move.apply(ValueTypes.DURATION.parse(end))))
                     .collect(Collectors.joining("..", "stop." + key + "=", ""))));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end

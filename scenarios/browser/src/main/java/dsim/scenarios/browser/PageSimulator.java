@@ -16,6 +16,7 @@ import dsim.reports.print.SpaceTimePage;
 import dsim.scenarios.browser.jdk.ActorStates;
 import dsim.scenarios.browser.jdk.ClassMethods;
 import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
@@ -26,15 +27,18 @@ import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.request.RunLength;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +143,7 @@ public final class PageSimulator {
         ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
         settings.forEach((path, value) -> words.addAll(
                 path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
-        // --crash and --partition would lengthen the run, but a click does not.
+        // --crash and --partition would lengthen the run, but a click before its end does not.
         boolean addsFault = words.build().stream()
                 .anyMatch(word ->
                         ShortOption.named(word).filter(ShortOption::isFault).isPresent());
@@ -167,6 +171,7 @@ public final class PageSimulator {
     private static String edit(ParseResult parsed, ParseResult base, String how, String value) {
         ScenarioDraft draft = parsed.draft().orElseThrow();
         List<Tree> faults = new ArrayList<>(draft.list(FAULTS));
+        ImmutableMap.Builder<String, String> settings = ImmutableMap.builder();
         ScenarioDraft edited;
         if (how.equals(FAULTS + "+")) {
             Tree added = ScenarioDraft.value(value);
@@ -174,6 +179,7 @@ public final class PageSimulator {
                 faults = withNamedNodes(parsed);
             }
             faults.add(added);
+            laterEnd(parsed.orThrow(), base, added).ifPresent(end -> settings.put(end.path(), end.text()));
             edited = draft.withList(FAULTS, faults);
         } else if (how.equals(FAULTS + "-")) {
             faults.remove(Integer.parseInt(value));
@@ -184,7 +190,6 @@ public final class PageSimulator {
         } else {
             edited = draft.withDrawnFaults(parsed.orThrow());
         }
-        ImmutableMap.Builder<String, String> settings = ImmutableMap.builder();
         for (String key : List.of(FAULTS, "chaos", "expect")) {
             Optional<String> now = edited.get(key).map(FlowText::of);
             if (!now.equals(draft.get(key).map(FlowText::of))) {
@@ -192,6 +197,23 @@ public final class PageSimulator {
             }
         }
         return JsonPrinter.line(ImmutableMap.of("settings", settings.buildOrThrow()));
+    }
+
+    /** A fault at or after the planned end could have no effect. So the run gets its usual length again, as after {@code --crash}. */
+    private static Optional<Edit> laterEnd(Scenario scenario, ParseResult base, Tree added) {
+        if (!(added instanceof Tree.Mapping fault
+                && base.draft().orElseThrow().get("stop").orElse(null) instanceof Tree.Mapping usual)) {
+            return Optional.empty();
+        }
+        try {
+            Duration at = ValueTypes.DURATION.parse(fault.text("at").orElse("0s"));
+            return scenario.stop()
+                    .at()
+                    .filter(end -> end.compareTo(at) <= 0)
+                    .flatMap(end -> RunLength.movedEnd(usual, at::plus));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // running the scenario reports the invalid time
+        }
     }
 
     /** A further crash would change the meaning of {@code last-crashed}. So such a plan gets the names of the nodes that it hits now. */

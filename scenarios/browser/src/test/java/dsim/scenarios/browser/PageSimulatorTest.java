@@ -66,6 +66,14 @@ class PageSimulatorTest {
         assertEquals(field("outcome", page), field("verdict", report));
     }
 
+    @ParameterizedTest
+    @CsvSource({"29s, ''", "30s, 1min", "31s, 61s", "soon, ''"})
+    void aFaultAtTheEndGetsTheUsualLengthOfTheRunAgain(String at, String end) {
+        String edited = PageSimulator.edit("test", SCENARIO, SCENARIO, "faults+", "{at: " + at + ", crash: p2}");
+
+        assertEquals(end, edited.contains("stop.at") ? field("stop.at", edited) : "");
+    }
+
     private static String field(String name, String json) {
         return Pattern.compile('"' + name + "\": ?\"(.*?)\"")
                 .matcher(json)

@@ -51,6 +51,23 @@ class WatchingIT extends WithVisitor {
         assertEquals("true", visitor.read(FITS));
     }
 
+    /** The scenario plans 30 s, so both crashes come after its end. */
+    @Test
+    void aClickAtTheVeryEndLengthensTheRun() throws IOException, InterruptedException {
+        open("playground");
+
+        for (int crashes = 1; crashes <= 2; crashes++) {
+            visitor.read("(diagrams[0].player.pause(), diagrams[0].player.seek(Infinity))");
+            assertEquals(30 * crashes, visitor.number("drawn().nanos / 1e9"), 0.001);
+            clickLeader();
+
+            assertEquals("verdict good", visitor.read("$('.verdict').className"));
+            visitor.sees("drawn().nodes.filter(node => node.outage).length === " + crashes);
+        }
+        visitor.photograph("late-clicks");
+        assertEquals("true", visitor.read(FITS));
+    }
+
     /** This ring never probes, so nobody notices the crash. */
     @Test
     void thePictureAndItsButtonsStayOnTheScreenAfterAFailure() throws IOException, InterruptedException {
@@ -77,7 +94,7 @@ class WatchingIT extends WithVisitor {
         assertEquals("undefined", visitor.read("drawn().sketch"));
     }
 
-    /** However busy the machine is, a frame counts as at most 100 ms, which is 1.6 s at this speed. The step stays longer. */
+    /** However busy the machine is, a frame counts as at most 100 ms, which is 1.6 s at this speed. Reading this step takes longer. */
     @Test
     void playDwellsOnASketch() throws IOException, InterruptedException {
         open("run cristian-lab");
@@ -92,7 +109,7 @@ class WatchingIT extends WithVisitor {
 
     /**
      * The script's four cycles last 1 s, 80 ms, 500 ms and 400 ms, and the line takes 150 ms. The detector is down during the third cycle,
-     * restarts at 7 s, and has prices again after three round trips.
+     * which ends at 7 s.
      */
     @Test
     void aCycleIsProfitableOnlyWhileItPaysOnTheExchange() throws IOException, InterruptedException {
@@ -100,7 +117,7 @@ class WatchingIT extends WithVisitor {
         open("run arbitrage-slow-line");
 
         assertEquals(
-                "in time 2150;too late 4150;missed 7900;in time 10150",
+                "in time 2150;too late 4150;missed 7000;in time 10150",
                 watch("drawn().step >= 0 && " + outcome + "?.concat(' ', Math.round(drawn().nanos / 1e6))"));
         assertEquals(
                 "2.2,2.99,10.39",
