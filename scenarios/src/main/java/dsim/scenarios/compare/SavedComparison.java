@@ -11,6 +11,7 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.RecordedRun;
 import dsim.scenarios.replay.StopAfter;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Puts a changed run beside the run without the change, over the same {@link Span}. */
 public final class SavedComparison {
@@ -181,11 +183,28 @@ public final class SavedComparison {
                 .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
         sections.add(table.build());
         span.warning(Span.of(now)).ifPresent(sentences::add);
+        List<String> options = changingOptions();
+        if (options.size() > 1) {
+            sentences.add("The comparison shows the joint effect of " + String.join(" and ", options) + ".");
+        }
         if (request.source() instanceof RecordSource
                 || !metrics.beginsWithZeros()
                 || !other.get(VERDICT).equals(resultsNow.get(VERDICT))) {
             closing.add(table.build());
         }
+    }
+
+    /** The options by which the user has changed the saved run. */
+    private List<String> changingOptions() {
+        Stream<String> ofEdits = request.edits().stream()
+                .filter(edit -> edit.author() == Edit.Author.USER)
+                .map(edit -> edit.given().option());
+        boolean hasOtherSeed = request.seed().isPresent()
+                && request.source() instanceof SavedSource saved
+                && !saved.scenario().seed().equals(now.scenario().seed());
+        return Stream.concat(ofEdits, hasOtherSeed ? Stream.of("--seed") : Stream.empty())
+                .distinct()
+                .toList();
     }
 
     private Document addTo(Document report) {

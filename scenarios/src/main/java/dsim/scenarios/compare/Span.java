@@ -52,7 +52,7 @@ public record Span(long nanos) {
     Optional<String> warning(Span other) {
         return isLike(other)
                 ? Optional.empty()
-                : Optional.of("Counts grow with time, and the runs last " + RunReport.time(nanos) + " and "
+                : Optional.of("The numbers cover different times: " + RunReport.time(nanos) + " and "
                         + RunReport.time(other.nanos) + ".");
     }
 }

@@ -23,6 +23,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -210,6 +213,29 @@ class WhatIfLawsTest {
         JsonNode changed = dsim().json("run saved --crash p1@44s");
 
         assertEquals(44_000_000_000L, changed.required("partsAtNanos").asLong());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--crash p1@9s, ''",
+        "--seed 5, ''",
+        "--seed 7 --crash p1@9s, ''",
+        "--seed 5 --crash p1@9s, --crash --seed",
+        "--latency 9ms --answer-within 1s, --answer-within --latency"
+    })
+    void anAnswerNamesTheOptionsWhoseEffectsItCannotSeparate(String change, String named) {
+        dsim().run("run bully-leader-crash --seed 7 --out saved");
+
+        String answer = dsim().json("run saved " + change).required("answer").toString();
+
+        assertEquals(
+                named,
+                Pattern.compile("--[a-z-]+")
+                        .matcher(answer)
+                        .results()
+                        .map(MatchResult::group)
+                        .sorted()
+                        .collect(Collectors.joining(" ")));
     }
 
     @Test
