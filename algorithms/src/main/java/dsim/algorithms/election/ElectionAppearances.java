@@ -105,7 +105,8 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         if (leadership.isAgreed()) {
             return leadership.live() < 2
                     ? ""
-                    : "all running nodes follow " + leadership.holders().get(0).host();
+                    : "all running members follow "
+                            + leadership.holders().get(0).host();
         } else if (event.kind() != TraceEvent.Kind.OBSERVATION) {
             return "";
         }

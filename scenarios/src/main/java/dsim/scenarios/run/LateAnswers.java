@@ -65,7 +65,7 @@ final class LateAnswers implements TraceSink {
             return "After "
                     + Numbers.seconds(timeout.length().toNanos() / 1e9) + ", " + request.from
                     + " stops waiting, although "
-                    + (travelling.equals(request) ? "its request to " : "the answer of ") + request.to
+                    + (travelling.equals(request) ? "its message to " : "the answer of ") + request.to
                     + " is still on its way. "
                     + timeout.path()
                             .map(path -> "That timeout is " + path + ".")

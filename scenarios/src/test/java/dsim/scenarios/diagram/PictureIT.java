@@ -100,7 +100,7 @@ class PictureIT {
                     .map(node -> node.get("name").asString())
                     .toList();
             String caption = picture.get("caption").asString();
-            Matcher named = Pattern.compile("(p\\d) leads|all running nodes follow (p\\d)")
+            Matcher named = Pattern.compile("(p\\d) leads|all running members follow (p\\d)")
                     .matcher(caption);
             if (named.find()) {
                 assertEquals(List.of(named.group(named.group(1) == null ? 2 : 1)), leaders, caption);
