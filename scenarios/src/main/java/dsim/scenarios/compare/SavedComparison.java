@@ -183,14 +183,14 @@ public final class SavedComparison {
                 .forEach(metric -> table.row(metric.name(), metric.label(), metric.a(), metric.b()));
         sections.add(table.build());
         span.warning(Span.of(now)).ifPresent(sentences::add);
-        List<String> options = changingOptions();
-        if (options.size() > 1) {
-            sentences.add("The comparison shows the joint effect of " + String.join(" and ", options) + ".");
-        }
         if (request.source() instanceof RecordSource
                 || !metrics.beginsWithZeros()
                 || !other.get(VERDICT).equals(resultsNow.get(VERDICT))) {
             closing.add(table.build());
+            List<String> options = changingOptions();
+            if (options.size() > 1) {
+                sentences.add("The comparison shows the joint effect of " + String.join(" and ", options) + ".");
+            }
         }
     }
 
