@@ -72,6 +72,8 @@ function readRun(bytes) {
   }
   return Object.assign(run, {
     SEND, DELIVER, DROP,
+    /** Whether the run was too large for the page to keep the text of each event. */
+    lacksTexts: texts.includes(1),
     /** The events in the trail of a failure. A message is there by its sending. */
     inTrail: new Set(run.scene.trail?.flatMap(row => row.events)),
     /** The algorithm's sentences about observations, by event. */

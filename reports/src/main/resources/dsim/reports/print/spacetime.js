@@ -123,7 +123,7 @@ function spaceTime(root, link = () => {}) {
       go.move(anchor < 0 ? view.ofTime(nanos) - middle : view.position(anchor) - place);
       go.scrollBy(scroll);
       go.select(anchor);
-      const current = Math.max(before.kind.length, run.kind.length) < COMPARED && outcomes(run);
+      const current = [before, run].every(each => each.kind.length < COMPARED && !each.lacksTexts) && outcomes(run);
       const same = current && selected >= 0 && current.get(keyOf(before, selected));
       if (same) go.select(same.events[before.isEnd(selected) ? 1 : 0], anchor >= 0);
       play(now);

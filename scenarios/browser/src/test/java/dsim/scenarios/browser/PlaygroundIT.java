@@ -81,6 +81,18 @@ class PlaygroundIT extends WithVisitor {
                 "25000000000,down,", visitor.read("[drawn().nanos, drawn().nodes[5].outage, drawn().nodes[6].outage]"));
     }
 
+    /** The longer run has more texts than a page keeps. A missing text must not count as a changed message. */
+    @Test
+    void aLateFaultChangesNoEarlierMessageOfALargeRun() {
+        visitor.find("option[value=chord-lab]").click();
+        visitor.sees("text('h1').startsWith('chord-lab')");
+
+        visitor.type(FAULT, "{at: 5min, crash: n2}");
+        visitor.changes(DIGEST, () -> visitor.click("Add fault"));
+
+        assertEquals(0, visitor.all(".says button").size());
+    }
+
     @Test
     void saysThatOnlyAShiftClickShowsANode() {
         visitor.sees("text('.side option').startsWith('Shift-click')");
