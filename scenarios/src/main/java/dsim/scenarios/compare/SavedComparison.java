@@ -189,16 +189,18 @@ public final class SavedComparison {
             closing.add(table.build());
             List<String> options = changingOptions();
             if (options.size() > 1) {
-                sentences.add("The comparison shows the joint effect of " + String.join(" and ", options) + ".");
+                sentences.add("The comparison does not separate these changes: " + String.join(", ", options) + ".");
             }
         }
     }
 
-    /** The options by which the user has changed the saved run. */
+    /** The options by which the user has changed the saved run. Another end applies to both compared runs. */
     private List<String> changingOptions() {
         Stream<String> ofEdits = request.edits().stream()
-                .filter(edit -> edit.author() == Edit.Author.USER)
-                .map(edit -> edit.given().option());
+                .filter(edit -> edit.author() == Edit.Author.USER && !edit.isWithin("stop"))
+                .map(edit -> edit.given().option().equals(Edit.SET)
+                        ? Edit.SET + " " + edit.path()
+                        : edit.given().option());
         boolean hasOtherSeed = request.seed().isPresent()
                 && request.source() instanceof SavedSource saved
                 && !saved.scenario().seed().equals(now.scenario().seed());
