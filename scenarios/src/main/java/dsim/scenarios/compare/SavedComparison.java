@@ -18,6 +18,7 @@ import dsim.scenarios.replay.StopAfter;
 import dsim.scenarios.request.RecordSource;
 import dsim.scenarios.request.RecordingSource;
 import dsim.scenarios.request.Request;
+import dsim.scenarios.request.RunLength;
 import dsim.scenarios.request.SavedSource;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -197,7 +198,7 @@ public final class SavedComparison {
     /** The options by which the user has changed the saved run. Another end applies to both compared runs. */
     private List<String> changingOptions() {
         Stream<String> ofEdits = request.edits().stream()
-                .filter(edit -> edit.author() == Edit.Author.USER && !edit.isWithin("stop"))
+                .filter(edit -> edit.author() == Edit.Author.USER && !RunLength.isSetBy(edit))
                 .map(edit -> edit.given().option().equals(Edit.SET)
                         ? Edit.SET + " " + edit.path()
                         : edit.given().option());

@@ -24,7 +24,7 @@ public final class RunLength {
 
     private RunLength() {}
 
-    static boolean isSetBy(Edit edit) {
+    public static boolean isSetBy(Edit edit) {
         return edit.isWithin("stop") && !edit.path().matches("stop\\.(max-events|starts-by|round-trips)");
     }
 

@@ -219,6 +219,7 @@ class WhatIfLawsTest {
     @CsvSource({
         "--crash p1@9s, ''",
         "--seed 5, ''",
+        "--loss 5% --set stop.max-events=90000, --loss --set",
         "--loss 5% --set stop.at=50s, ''",
         "--set network.loss=5% --set network.latency=9ms, --set --set",
         "--seed 7 --crash p1@9s, ''",
