@@ -18,9 +18,6 @@ public sealed interface Hint extends Section {
     /** The short answer fills the screen, so only the whole report shows the next commands. */
     record NextOnlyInDetails() implements Hint {}
 
-    /** Among the evidence of an answer: if the short answer does not fit a screen, it may show ever shorter forms of one section. */
-    record ShorterForms(Section section, ImmutableList<? extends Section> forms) implements Hint {}
-
     /** The short answer ends with these sections, so that they neither scroll off the screen nor are left out. */
     record Closing(ImmutableList<Section> sections) implements Hint {}
 

@@ -14,7 +14,6 @@ import dsim.algorithms.gcd.GcdObservation.MemberUnreachable;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -126,13 +125,7 @@ final class GreetingAnswer implements ReportObserver {
                                         .sum(),
                                 "answer") + ".";
         Table shown = shortened(members, SHOWN_MAX);
-        return ImmutableList.of(
-                members,
-                Answer.of(result, time, all)
-                        .showing(
-                                shown,
-                                new Hint.ShorterForms(
-                                        shown, ImmutableList.of(shortened(members, 7), shortened(members, 4)))));
+        return ImmutableList.of(members, Answer.of(result, time, all).showing(shown));
     }
 
     /** The members that time out come last, so the end of a long table has both greetings and failures. */

@@ -14,7 +14,6 @@ import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
 import dsim.algorithms.gcd.GroupMessage.Coordinator;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -116,9 +115,7 @@ final class GroupAnswer implements ReportObserver {
         Table shown = strongest(ranked, SHOWN_MAX);
         return Answer.in(List.of(
                         secondFormats(), Answer.of(leader().map(this::reason).orElse(""))))
-                .showing(
-                        shown,
-                        new Hint.ShorterForms(shown, ImmutableList.of(strongest(ranked, 4), strongest(ranked, 2))));
+                .showing(shown);
     }
 
     private Table strongest(List<ProcessId> ranked, int count) {

@@ -3,7 +3,6 @@ package dsim.reports.print;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
@@ -19,7 +18,6 @@ import dsim.document.Value;
 import dsim.reports.wording.Fold;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Prints a document as text. Commands are never wrapped. The answer, the verdict and the commands come last, where they are visible
@@ -33,11 +31,6 @@ public final class TextPrinter {
     private static final int LABEL_MAX = 34;
     private static final int ROWS_MAX = 60;
     private static final int BRIEF_ROWS_MAX = 12;
-
-    /** The most lines of a short answer that shows the trail of a failure. */
-    private static final int FAILURE_LINES_MAX = 32;
-
-    private static final int SCREEN_LINES = 24;
 
     private final TextStyle style;
     private final boolean isBrief;
@@ -65,121 +58,22 @@ public final class TextPrinter {
         return new TextPrinter(style, false).document(document, sections, List.of());
     }
 
-    /**
-     * The short answer. If it shows the trail of a failure and is too long, it first loses the evidence after the trail, then its later
-     * warnings, and then its later sentences. Its last line then says that a part is missing. Warnings among the evidence take the place of
-     * the document's warnings.
-     *
-     * <p>If the trail has {@link Hint.ShorterForms}, the answer has to fit one screen. If the sentence above the trail, which states
-     * the failure, would scroll off the screen, it moves below the other sentences.
-     */
+    /** The short answer. Warnings among the evidence take the place of the document's warnings. */
     private static String brief(Document document, TextStyle style) {
         Answer answer = Answer.in(document.sections());
-        List<Section> evidence = new ArrayList<>(answer.evidence());
-        List<Section> ownWarnings = warningsIn(evidence);
-        evidence.removeAll(ownWarnings);
-        List<Hint.ShorterForms> shorter = ImmutableList.copyOf(Iterables.filter(evidence, Hint.ShorterForms.class));
-        evidence.removeIf(Hint.ShorterForms.class::isInstance);
-        List<Section> warnings = ownWarnings.isEmpty() ? warningsIn(document.sections()) : ownWarnings;
-        List<String> sentences = new ArrayList<>(sentencesBelowEvidence(answer, document));
-        int trail = Iterables.indexOf(evidence, Headline::isTrail);
+        List<Section> shown = new ArrayList<>(answer.evidence());
+        List<Section> ownWarnings = warningsIn(shown);
+        shown.removeAll(ownWarnings);
+        shown.addAll(ownWarnings.isEmpty() ? warningsIn(document.sections()) : ownWarnings);
+        shown.add(new Paragraphs("", "", sentencesBelowEvidence(answer, document)));
         String more = MORE + (hidesNext(document) ? " (both also give the commands to run next)" : "");
-        int linesMax =
-                shorter.stream().anyMatch(hint -> Headline.isTrail(hint.section())) ? SCREEN_LINES : FAILURE_LINES_MAX;
-        String text;
-        while (true) {
-            text = onScreen(document, style, Iterables.concat(evidence, warnings), shorter, sentences, more);
-            if (trail < 0 || text.lines().count() <= linesMax) {
-                break;
-            } else if (evidence.size() > trail + 1) {
-                evidence.remove(evidence.size() - 1);
-            } else if (!warnings.isEmpty()
-                    && warnings.get(0) instanceof Paragraphs shown
-                    && !shown.key().isEmpty()
-                    && !shown.paragraphs().isEmpty()) {
-                warnings = List.of(withoutLastWarning(shown));
-
-            } else if (!sentences.isEmpty()) {
-                sentences.remove(sentences.size() - 1);
-            } else {
-                break;
-            }
-            more = MORE + " (a part of this answer did not fit here)";
-        }
-        if (trail > 0 && evidence.get(trail - 1) instanceof Paragraphs failure && scrollsAway(failure, text, style)) {
-            evidence.remove(trail - 1);
-            List<Section> remarks = List.of(new Paragraphs(
-                    "", "", Answer.of(String.join(" ", sentences)).sentences()));
-            return onScreen(
-                    document,
-                    style,
-                    Iterables.concat(evidence, warnings, remarks),
-                    shorter,
-                    failure.paragraphs(),
-                    more);
-        }
-        return text;
-    }
-
-    /** Whether the beginning of a section is off the screen when the prompt follows the text. The terminal wraps long commands. */
-    private static boolean scrollsAway(Section section, String text, TextStyle style) {
-        TextPrinter alone = new TextPrinter(style, true);
-        alone.section(section);
-        String rest = text.substring(Math.max(0, text.indexOf(alone.text.toString())));
-        return rest.lines()
-                        .mapToInt(line -> 1 + (PlainText.size(line) - 1) / style.width())
-                        .sum()
-                >= SCREEN_LINES;
-    }
-
-    /** If it makes the answer fit a screen, joins the sentences into one paragraph, and then uses shorter forms of the evidence. */
-    private static String onScreen(
-            Document document,
-            TextStyle style,
-            Iterable<Section> evidence,
-            List<Hint.ShorterForms> shorter,
-            List<String> sentences,
-            String more) {
-        List<Section> shown = Lists.newArrayList(evidence);
-        Supplier<String> text = () -> new TextPrinter(style, true).document(document, shown, List.of(more));
-        shown.add(new Paragraphs("", "", ImmutableList.copyOf(sentences)));
-        String whole = text.get();
-        if (leavesLineForPrompt(whole)) {
-            return whole;
-        }
-        shown.set(
-                shown.size() - 1,
-                new Paragraphs("", "", Answer.of(String.join(" ", sentences)).sentences()));
-        for (Hint.ShorterForms hint : shorter) {
-            int place = shown.indexOf(hint.section());
-            for (Section form : hint.forms()) {
-                if (place >= 0 && !leavesLineForPrompt(text.get())) {
-                    shown.set(place, form);
-                }
-            }
-        }
-        String shortest = text.get();
-        return shortest.lines().count() <= SCREEN_LINES ? shortest : whole;
-    }
-
-    private static boolean leavesLineForPrompt(String text) {
-        return text.lines().count() < SCREEN_LINES;
+        return new TextPrinter(style, true).document(document, shown, List.of(more));
     }
 
     private static List<Section> warningsIn(List<Section> sections) {
         return sections.stream()
                 .filter(section -> section.key().equals("warnings"))
                 .toList();
-    }
-
-    private static Paragraphs withoutLastWarning(Paragraphs warnings) {
-        int kept = warnings.paragraphs().size() - 1;
-        return kept == 0
-                ? new Paragraphs("", "", ImmutableList.of("There are warnings, which --details shows."))
-                : new Paragraphs(
-                        warnings.key(),
-                        "Warnings (--details shows more)",
-                        warnings.paragraphs().subList(0, kept));
     }
 
     private String document(Document document, Iterable<Section> sections, List<String> more) {

@@ -2,12 +2,10 @@ package dsim.scenarios.run;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
-import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
@@ -27,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells how a simulated run came to its first failure. A short answer states the failure in a sentence, and shows as much of its trail
- * as fits on a screen. The whole report shows a longer trail, and the last lines of the involved nodes.
+ * Tells how a simulated run came to its first failure. A short answer states the failure in a sentence, and shows the main rows
+ * of its trail. The whole report shows a longer trail, and the last lines of the involved nodes.
  */
 public final class FailureStory {
 
@@ -38,7 +36,7 @@ public final class FailureStory {
     private static final String LINES = "linesBeforeFailure";
 
     private static final int SHORT_LINES = 13;
-    private static final ImmutableList<Integer> SHORTER_LINES = ImmutableList.of(9, 6, 3);
+    private static final int FINAL_STATE_LINES = 6;
     private static final int ROWS_MAX = 24;
     private static final int LINES_OF_NODE_MAX = 6;
     private static final int SENTENCE_MAX = 440;
@@ -135,13 +133,8 @@ public final class FailureStory {
                 : trail.contradiction()
                         .orElse(
                                 "the answers to the reads and writes contradict each other, in whatever order they took effect");
-        Facts rows = rows(trail.inLines(SHORT_LINES));
-        Answer answer = Answer.of(sentence(failure, reason)).showing(rows).leadingWith(1);
-        return isAboutFinalState(result, failure)
-                ? answer.showing(new Hint.ShorterForms(
-                        rows,
-                        ImmutableList.copyOf(Lists.transform(SHORTER_LINES, lines -> rows(trail.inLines(lines))))))
-                : answer;
+        Facts rows = rows(trail.inLines(isAboutFinalState(result, failure) ? FINAL_STATE_LINES : SHORT_LINES));
+        return Answer.of(sentence(failure, reason)).showing(rows).leadingWith(1);
     }
 
     /** States that a check has failed, and why. The table of checks has the rest of a very long reason. */

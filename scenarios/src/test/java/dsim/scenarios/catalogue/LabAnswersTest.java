@@ -63,13 +63,12 @@ class LabAnswersTest {
         uppercase-datagram-lost        | nodes.lucky.params.text=morning           | MORNING
         berkeley-four-production-lines | nodes.kmc.clock.offset=11min              | average
         """)
-    void answersOwnValuesOnOneScreen(String scenario, String settings, String fact) {
+    void answersOwnValues(String scenario, String settings, String fact) {
         String command = "run " + scenario + " --brief --set=" + settings.replace(" ", " --set=");
 
         Shell.Said said = Shell.in(directory).with("COLUMNS", "80").run(command.split(" "));
 
         said.assertSays(ExitCode.OK, fact);
-        assertTrue(said.out().lines().count() < 24, said.out());
     }
 
     @ParameterizedTest
@@ -119,11 +118,10 @@ class LabAnswersTest {
         cristian-lab     | faults=[{at: 0s, crash: server}]                         | 5 | too early
         chord-lab        | faults=[{at: 5s, crash: n9}]                             | 5 | start at 24
         """)
-    void namesTheCauseOnOneScreen(String scenario, String change, int exitCode, String cause) {
+    void namesTheCause(String scenario, String change, int exitCode, String cause) {
         Shell.Said said = Shell.in(directory).with("COLUMNS", "80").run("run", scenario, "--brief", "--set", change);
 
         said.assertSays(exitCode, cause);
-        assertTrue(said.out().lines().count() <= 24, said.out());
     }
 
     @ParameterizedTest
@@ -326,14 +324,14 @@ class LabAnswersTest {
         "400ms, 0, peer has crashed",
         "1s, 0, above the target"
     })
-    void bitcoinAnswersOnOneScreenIfThePeerCrashes(String time, int exitCode, String fact) {
+    void bitcoinAnswersIfThePeerCrashes(String time, int exitCode, String fact) {
         String fault = "faults=[{at: " + time + ", crash: peer}]";
 
         Shell.Said said =
                 Shell.in(directory).with("COLUMNS", "80").run("run", "bitcoin-lab", "--brief", "--set", fault);
 
         said.assertSays(exitCode, "peer crashes", fact);
-        assertTrue(said.out().lines().count() < 24, said.out());
+
         assertEquals(
                 exitCode == ExitCode.OK ? 0 : 1,
                 run(exitCode, "bitcoin-lab", fault).get("warnings").size());

@@ -8,7 +8,6 @@ import dsim.algorithms.chord.protocol.IdSpace;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.document.Answer;
 import dsim.document.Column;
-import dsim.document.Hint;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -88,23 +87,9 @@ final class FingerTables implements TraceSink {
                                 + member.self().address().name() + "'s successors " + before + " and " + owner);
     }
 
-    /** The same table with one line less. If a screen is too short for it, the far fingers remain, which lookups use most. */
+    /** The same table without a title. */
     Answer brief(Linked member) {
-        Table table = table(member, "", "finger of " + name(member.self()));
-        int rows = table.rows().size();
-        return Answer.of()
-                .showing(
-                        table,
-                        new Hint.ShorterForms(
-                                table,
-                                IntStream.range(2, rows)
-                                        .mapToObj(first -> new Table(
-                                                "",
-                                                "The end of a finger table (--details shows all " + rows + " rows)",
-                                                table.columns(),
-                                                table.leading(),
-                                                table.rows().subList(first, rows)))
-                                        .collect(ImmutableList.toImmutableList())));
+        return Answer.of().showing(table(member, "", "finger of " + name(member.self())));
     }
 
     private static String name(Peer member) {
