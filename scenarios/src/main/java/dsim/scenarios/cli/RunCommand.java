@@ -29,10 +29,12 @@ import dsim.scenarios.compare.SavedComparison;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Consent;
+import dsim.scenarios.replay.FailureLook;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.EventFile;
@@ -79,6 +81,7 @@ final class RunCommand implements Callable<Integer> {
 
     private final Console console;
     private final Supplier<Request> request;
+    private final Investigation investigation = new Investigation();
 
     @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
@@ -190,6 +193,7 @@ final class RunCommand implements Callable<Integer> {
                 files.hasPage() ? Optional.of(SpaceTimeRecorder.simulated().narrating(scenario)) : Optional.empty();
         recorder.ifPresent(listeners::add);
         listeners.add(interruption);
+        listeners.add(investigation);
         debug.open(console, scenario, interruption).ifPresent(listeners::add);
         long begun = console.clock().read();
         RunResult result;
@@ -235,7 +239,7 @@ final class RunCommand implements Callable<Integer> {
     private void repeat(Scenario scenario, TraceSink recorder, Interruption interruption) {
         try (Progress progress = new Progress(console)) {
             progress.onRepetition();
-            ScenarioRun.of(scenario, recorder, interruption, progress);
+            ScenarioRun.of(scenario, recorder, investigation, interruption, progress);
         }
     }
 
@@ -284,6 +288,9 @@ final class RunCommand implements Callable<Integer> {
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
     private void print(RunReport report, Kept kept, RunResult result, UnaryOperator<Document> remarks) {
         EventLimit.remedy(result).ifPresent(remedy -> report.next(console.call().with(withOverride(remedy))));
+        if (investigation.needsHunt(result)) {
+            kept.directory().ifPresent(saved -> report.next(FailureLook.hunt(console, saved, result)));
+        }
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()

@@ -42,6 +42,10 @@ final class EventBudget implements StepListener {
         stopIfSpent();
     }
 
+    long spent() {
+        return events;
+    }
+
     private void stopIfSpent() {
         if (events > eventsMax) {
             throw new RunStoppedException("the run has far more events than the original");

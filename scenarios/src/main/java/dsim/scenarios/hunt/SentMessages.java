@@ -1,19 +1,35 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableList;
+import dsim.fault.Fault;
+import dsim.fault.FaultReport;
+import dsim.fault.FaultSchedule;
 import dsim.trace.MessageIdentity;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The messages of a run with their identities and outcomes. */
 final class SentMessages implements TraceSink {
 
-    /** A message that links have dropped. */
-    record Lost(MessageIdentity message, long sentAtNanos) {}
+    /** A message that a link has dropped, either by chance or because the link was cut. */
+    record Lost(MessageIdentity message, long sentAtNanos, boolean isCut) {
+
+        /** The fault that loses only this message. */
+        FaultReport.Line asFault() {
+            Fault lose = new Fault.LoseMessage(message);
+            FaultSchedule.Entry entry =
+                    new FaultSchedule.Entry(Duration.ZERO, Optional.empty(), lose, true, lose.kind() + " " + message);
+            return new FaultReport.Line(
+                    entry, OptionalLong.of(sentAtNanos), OptionalLong.of(sentAtNanos), 1, "lost 1 message");
+        }
+    }
 
     /** A message that has arrived. */
     record Delivered(MessageIdentity message, long sentAtNanos, long latencyNanos) {}
@@ -34,9 +50,9 @@ final class SentMessages implements TraceSink {
                 sent.put(event.message(), new Sent(identity, event.timeNanos()));
             }
             case DROP -> {
-                if (message != null
-                        && (event.reason().equals("loss") || event.reason().equals("cut"))) {
-                    lost.add(new Lost(message.message(), message.atNanos()));
+                boolean isCut = event.reason().equals("cut");
+                if (message != null && (isCut || event.reason().equals("loss"))) {
+                    lost.add(new Lost(message.message(), message.atNanos(), isCut));
                 }
             }
             case DELIVER -> {

@@ -8,6 +8,7 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -78,8 +79,14 @@ record SingleMessages(Candidates search) {
     private void replace(ScenarioDraft draft, ImmutableList<Tree> others, ImmutableList<Tree> single, int most) {
         Predicate<ImmutableList<Tree>> areEnough =
                 some -> search.fails(draft.withList(FAULTS, ImmutableList.copyOf(Iterables.concat(others, some))));
-        search.tryTogether(() -> single.size() <= MESSAGES_MAX
-                && areEnough.test(single)
-                && Minimizer.minimal(single, areEnough).size() <= most);
+        search.tryTogether(() -> fewest(single, areEnough, most).isPresent());
+    }
+
+    /** The fewest messages that are enough; empty if even all messages are not enough, or if too many of them remain. */
+    static <T> Optional<ImmutableList<T>> fewest(List<T> messages, Predicate<ImmutableList<T>> areEnough, int most) {
+        if (messages.size() > MESSAGES_MAX || !areEnough.test(ImmutableList.copyOf(messages))) {
+            return Optional.empty();
+        }
+        return Optional.of(Minimizer.minimal(messages, areEnough)).filter(few -> few.size() <= most);
     }
 }

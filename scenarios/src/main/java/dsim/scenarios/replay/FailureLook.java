@@ -9,6 +9,7 @@ import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.random.Seed;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -46,6 +47,16 @@ public final class FailureLook {
                         .call()
                         .with(ImmutableList.copyOf(
                                 Iterables.concat(Consent.replay(saved.toString(), result.scenario()), words))));
+    }
+
+    /** The command that shrinks the failure of a saved run. */
+    public static Command hunt(Workspace workspace, String saved, RunResult result) {
+        Seed seed = result.scenario().seed();
+        List<String> words = Lists.newArrayList("hunt", saved, "--seeds", seed + ".." + seed);
+        if (result.scenario().hasPrograms()) {
+            words.addAll(List.of("--no-variations", Consent.OPTION));
+        }
+        return workspace.call().with(ImmutableList.copyOf(words));
     }
 
     static String sentence(Verdict failure) {

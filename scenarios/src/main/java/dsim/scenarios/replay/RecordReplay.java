@@ -11,6 +11,7 @@ import dsim.document.SpaceTime;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.compile.Untested;
+import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
@@ -26,7 +27,8 @@ import java.util.Optional;
  *
  * @param given the name by which the user knows the record
  */
-public record RecordReplay(Workspace workspace, Path given, Verification verification, RunTimeline timeline) {
+public record RecordReplay(
+        Workspace workspace, Path given, Verification verification, RunTimeline timeline, Investigation investigation) {
 
     /** The report of an identical replay for a terminal. */
     public Document forTerminal() {
@@ -34,6 +36,9 @@ public record RecordReplay(Workspace workspace, Path given, Verification verific
         if (Files.isRegularFile(SavedFile.locate(workspace, given))) { // a pipe cannot be read again
             List<Command> looks = FailureLook.commands(workspace, given, result());
             looks.forEach(report::next);
+            if (investigation.needsHunt(result())) {
+                report.next(FailureLook.hunt(workspace, given.toString(), result()));
+            }
             if (looks.isEmpty()) {
                 report.next(workspace.call().with("export", given.toString(), "--format", "scenario"));
             }

@@ -12,9 +12,12 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.fault.FaultReport;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.program.Checker;
+import dsim.scenarios.trail.Causes;
+import dsim.scenarios.trail.Disturbance;
 import dsim.scenarios.trail.EarlyExits;
 import dsim.scenarios.trail.FailedRun;
 import dsim.scenarios.trail.Trail;
@@ -46,16 +49,27 @@ public final class FailureStory {
 
     /** Adds the story of its failure to the result of a live run. Internal: may change in any release. */
     public static RunResult addTo(RunResult result, TrailRecorder recorder) {
-        return result.withFirst(of(result, recorder, List.of()));
+        return result.withFirst(of(result, recorder, Optional.empty(), List.of(), List.of()));
     }
 
-    /** The sections for the report of a run; none if no check has failed. */
-    static ImmutableList<Section> of(RunResult result, TrailRecorder recorder, Iterable<Trail.Listener> listeners) {
+    /**
+     * The sections for the report of a run. A vacuous run gets only its causes, and a run that has passed gets nothing.
+     *
+     * @param planned the faults that the scenario lists; the trail always shows them beside the causes
+     */
+    static ImmutableList<Section> of(
+            RunResult result,
+            TrailRecorder recorder,
+            Optional<Causes> causes,
+            List<FaultReport.Line> planned,
+            Iterable<Trail.Listener> listeners) {
         Optional<Verdict> failure = firstFailure(result);
+        Optional<CauseReport> report = causes.map(found -> new CauseReport(result, found));
         if (failure.isEmpty()) {
-            return ImmutableList.of();
+            return report.map(CauseReport::ofVacuousRun).orElse(ImmutableList.of());
         }
-        Trail trail = new Trail(recorder, failedRun(result, failure.get()));
+        List<Disturbance> required = causes.map(found -> found.with(planned)).orElse(List.of());
+        Trail trail = new Trail(recorder, failedRun(result, failure.get()), required);
         Trail.Excerpt whole = trail.inRows(ROWS_MAX);
         listeners.forEach(listener -> listener.onTrail(whole.rows()));
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
@@ -68,8 +82,10 @@ public final class FailureStory {
         if (!lines.isEmpty()) {
             sections.add(table(LINES, "Last lines before the failure", "line", lines));
         }
-        return sections.add(
-                        Answer.in(List.of(EarlyExits.in(result.sections()), shortForm(result, failure.get(), trail))))
+        report.map(CauseReport::fields).ifPresent(sections::add);
+        Answer shortForm =
+                shortForm(result, failure.get(), report.map(CauseReport::answer).orElseGet(Answer::of), trail);
+        return sections.add(Answer.in(List.of(EarlyExits.in(result.sections()), shortForm)))
                 .build();
     }
 
@@ -123,7 +139,7 @@ public final class FailureStory {
         return new Facts(TRAIL, "", ImmutableList.copyOf(rows));
     }
 
-    private static Answer shortForm(RunResult result, Verdict failure, Trail trail) {
+    private static Answer shortForm(RunResult result, Verdict failure, Answer causes, Trail trail) {
         if (EventLimit.isReportedBy(failure)) {
             return EventLimit.answer(result, failure).showing(Facts.of(TRAIL, ""));
         }
@@ -134,7 +150,8 @@ public final class FailureStory {
                         .orElse(
                                 "the answers to the reads and writes contradict each other, in whatever order they took effect");
         Facts rows = rows(trail.inLines(isAboutFinalState(result, failure) ? FINAL_STATE_LINES : SHORT_LINES));
-        return Answer.of(sentence(failure, reason)).showing(rows).leadingWith(1);
+        Answer answer = Answer.in(List.of(Answer.of(sentence(failure, reason)), causes));
+        return answer.showing(rows).leadingWith(answer.sentences().size());
     }
 
     /** States that a check has failed, and why. The table of checks has the rest of a very long reason. */

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /** The faults that had an effect before a failure, and the messages that each of them has disturbed. */
 final class Faults {
 
+    /** If a fault hits more nodes, its row counts them. */
+    private static final int NAMES_MAX = 8;
+
     /** A step for each fault of the network or of a clock, and for each crash or pause of a node, oldest first. */
     final ImmutableList<Step> all;
 
@@ -39,13 +42,39 @@ final class Faults {
     }
 
     private static Step stepOf(FaultPeriod period, long failureNanos) {
-        Step fault = new Step(
-                new TraceEvent().set(Kind.FAULT, beginOf(period.line()), TraceEvent.noNode(), period.line()), 0);
+        Step fault = faultAt(beginOf(period.line()), period.line());
         long endNanos = hitsOneMessage(fault) ? fault.atNanos() : period.to();
         if (endNanos < failureNanos) {
             fault.end = Optional.of(new TraceEvent().set(Kind.FAULT_END, endNanos, TraceEvent.noNode(), period.line()));
         }
         return fault;
+    }
+
+    /** The steps that show a disturbance. If its events were not kept, or came after the failure, a new step describes it. */
+    List<Step> stepsOf(Disturbance disturbance, Steps steps) {
+        if (!(disturbance instanceof Disturbance.OfFault fault)) {
+            return List.of(faultAt(0, disturbance));
+        }
+        FaultReport.Line line = fault.line();
+        Step described = faultAt(line.armedAtNanos().orElseThrow(), line);
+        List<Step> kept = hitsOneMessage(described)
+                ? steps.messages.stream()
+                        .filter(message -> message.isDisturbed() && hasDisturbed(described, message))
+                        .limit(1)
+                        .toList()
+                : all.stream().filter(step -> tellsOf(step, line)).toList();
+        return kept.isEmpty() || kept.size() > NAMES_MAX ? List.of(described) : kept;
+    }
+
+    /** The step of a crash also tells of its restart. */
+    private static boolean tellsOf(Step step, FaultReport.Line line) {
+        long nanos = kindOf(line) == FaultKind.RESTART ? endOf(step) : step.atNanos();
+        return step.subject().equals(line)
+                || kindOf(line) != FaultKind.CLOCK && line.nodes().contains(step.node()) && nanos == beginOf(line);
+    }
+
+    private static Step faultAt(long nanos, Object fault) {
+        return new Step(new TraceEvent().set(Kind.FAULT, nanos, TraceEvent.noNode(), fault), 0);
     }
 
     /** The faults that were not over when the check failed, latest first. */
@@ -183,6 +212,8 @@ final class Faults {
     Optional<String> summaryWithout(Set<Step> shown) {
         List<Step> others = all.stream()
                 .filter(fault -> !shown.contains(fault))
+                .filter(fault -> shown.stream()
+                        .noneMatch(step -> step.subject() instanceof FaultReport.Line line && tellsOf(fault, line)))
                 .filter(fault -> !hitsOneMessage(fault) || shown.stream().noneMatch(step -> hasDisturbed(fault, step)))
                 .toList();
         long crashes = others.stream().filter(fault -> fault.is(Kind.CRASH)).count();

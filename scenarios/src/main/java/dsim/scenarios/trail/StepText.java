@@ -205,7 +205,8 @@ final class StepText {
             case FAULT ->
                 step.subject() instanceof FaultReport.Line line
                         ? run.faultText().apply(line)
-                        : texts.of(step);
+                        : "the network " + (step.subject() == Disturbance.Noise.LOSS ? "loses" : "duplicates")
+                                + " packets at random, throughout the run";
 
             case PAUSE -> node + " pauses" + end.map(at -> " until " + at).orElse("");
             case START -> node + " starts";

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -63,15 +64,23 @@ public final class Trail {
     private final Faults faults;
     private final StepText text;
     private final Ranking ranking;
+    private final List<Step> required;
 
-    /** Finds the trail among the events that a recorder has kept. */
-    public Trail(TrailRecorder recorder, FailedRun run) {
+    /**
+     * Finds the trail among the events that a recorder has kept.
+     *
+     * @param disturbances get their rows in every excerpt, however short
+     */
+    public Trail(TrailRecorder recorder, FailedRun run, List<Disturbance> disturbances) {
         List<Step> recorded = recorder.steps(run.failure());
         MessageText texts = new MessageText(recorder, run.readable());
         operations = recorder.operationsQuotedBy(run.failure());
         steps = new Steps(recorded, run);
         complaint = new Complaint(run, steps, texts, operations);
         faults = new Faults(run, steps);
+        required = disturbances.stream()
+                .flatMap(each -> faults.stepsOf(each, steps).stream())
+                .toList();
         steps.countRepetitions(faults.beginsAndEnds());
         List<String> values = QuotedValues.of(complaint, steps, texts);
         text = new StepText(run, recorded, faults, complaint, texts, values);
@@ -104,15 +113,15 @@ public final class Trail {
     }
 
     /**
-     * The most telling rows that fit into a number of lines of a terminal. Only the most telling messages may take two lines. The most
-     * telling fault is shown even if it does not fit, because the reader looks for it first.
+     * The most telling rows that fit into a number of lines of a terminal. Only the most telling messages may take two lines. Unless some
+     * disturbances are required, the most telling fault is shown even if it does not fit, because the reader looks for it first.
      */
     public Excerpt inLines(int lines) {
         List<Step> ranked = ranking.withoutBackground();
         List<Step> leading =
                 ranked.stream().filter(Step::isMessage).limit(LONG_MESSAGES).toList();
         Optional<Step> cause =
-                ranking.core().stream().filter(faults.all::contains).findFirst();
+                ranking.core().stream().filter(faults.all::contains).findFirst().filter(any -> required.isEmpty());
         return excerpt(
                 ranked,
                 row -> row.stream().anyMatch(step -> leading.contains(step) || !step.isMessage())
@@ -136,19 +145,16 @@ public final class Trail {
     }
 
     private Excerpt excerpt(List<Step> ranked, ToIntFunction<List<Step>> length, BiPredicate<Step, Excerpt> fits) {
-        Set<Step> chosen = new LinkedHashSet<>();
+        Set<Step> chosen = new LinkedHashSet<>(required);
         Map<List<Step>, Row> written = new HashMap<>();
-        Excerpt best = new Excerpt(List.of(), faults.summaryWithout(chosen));
+        Function<List<Step>, Row> rowOf =
+                group -> written.computeIfAbsent(group, each -> row(each, length.applyAsInt(each)));
+        Excerpt best = excerptOf(chosen, rowOf);
         for (Step step : ranked) {
-            if (chosen.stream().anyMatch(shown -> text.areOneSeries(shown, step))) {
+            if (chosen.stream().anyMatch(shown -> text.areOneSeries(shown, step)) || !chosen.add(step)) {
                 continue;
             }
-            chosen.add(step);
-            Excerpt longer = new Excerpt(
-                    grouped(chosen).stream()
-                            .map(group -> written.computeIfAbsent(group, each -> row(each, length.applyAsInt(each))))
-                            .toList(),
-                    faults.summaryWithout(chosen));
+            Excerpt longer = excerptOf(chosen, rowOf);
             boolean takesNoRoom = longer.rows.size() == best.rows.size() && linesOf(longer) <= linesOf(best);
             if (takesNoRoom || fits.test(step, longer)) {
                 best = longer;
@@ -157,6 +163,10 @@ public final class Trail {
             }
         }
         return best;
+    }
+
+    private Excerpt excerptOf(Set<Step> chosen, Function<List<Step>, Row> rowOf) {
+        return new Excerpt(grouped(chosen).stream().map(rowOf).toList(), faults.summaryWithout(chosen));
     }
 
     private List<List<Step>> grouped(Set<Step> chosen) {

@@ -65,7 +65,7 @@ public final class Holds {
     }
 
     /** Whether a fault is a restart or a heal that ends faults of this kind, even before their duration is over. */
-    static boolean undoes(Fault ending, FaultKind kind) {
+    public static boolean undoes(Fault ending, FaultKind kind) {
         return ending instanceof Fault.Restart && kind.takesDown() || ending instanceof Fault.Heal && kind.cuts();
     }
 }

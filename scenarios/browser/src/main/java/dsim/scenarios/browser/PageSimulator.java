@@ -25,6 +25,7 @@ import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.request.RunLength;
@@ -101,7 +102,7 @@ public final class PageSimulator {
             String name, String yaml, ImmutableMap<String, String> settings, String source, ParseResult parsed) {
         Scenario scenario = parsed.orThrow();
         Changes changes = Changes.in(new Changes(settings).asOverrides());
-        DrawnRun drawn = DrawnRun.of(scenario, progress(scenario));
+        DrawnRun drawn = DrawnRun.of(scenario, progress(scenario), new Investigation());
         Command command = source.isEmpty()
                 ? command(name + ".yaml", yaml, ImmutableMap.of(), drawn)
                 : command(source, yaml, settings, drawn);

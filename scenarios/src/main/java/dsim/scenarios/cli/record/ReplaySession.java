@@ -17,6 +17,7 @@ import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.RemoteSentences;
 import dsim.scenarios.model.Scenario;
@@ -119,8 +120,10 @@ public final class ReplaySession implements Closeable {
             sinks.add(timeline);
         }
         narrateUntil(Long.MAX_VALUE);
+        Investigation investigation = new Investigation();
+        sinks.add(investigation);
         Verification verification = verify(run);
-        RecordReplay replay = new RecordReplay(console, given, verification, timeline);
+        RecordReplay replay = new RecordReplay(console, given, verification, timeline, investigation);
         boolean differs = verification.difference().isPresent();
         if (differs) {
             narration.print();
@@ -132,8 +135,8 @@ public final class ReplaySession implements Closeable {
         }
         if (files.isAsked()) {
             RunResult result = verification.replay().again();
-            Optional<SpaceTime> player =
-                    player(recorded -> recorded.diagram(result, again -> ScenarioRun.of(result.scenario(), again)));
+            Optional<SpaceTime> player = player(recorded ->
+                    recorded.diagram(result, again -> ScenarioRun.of(result.scenario(), again, investigation)));
             files.write(replay.forFiles(player).with(replay.subject()));
         }
         return differs ? ExitCode.DIVERGED : ExitCode.OK;

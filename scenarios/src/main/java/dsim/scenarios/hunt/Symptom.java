@@ -1,0 +1,62 @@
+package dsim.scenarios.hunt;
+
+import dsim.check.Verdict;
+import dsim.document.Status;
+import dsim.fault.FaultReport;
+import dsim.scenarios.run.EventLimit;
+import dsim.scenarios.run.FailureStory;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.trial.RunExecutor;
+import java.util.Optional;
+
+/** The first reason why a run has not passed, in a form that can be recognized in another run of the same checks. */
+sealed interface Symptom {
+
+    boolean showsIn(RunResult rerun);
+
+    /** A check has failed, or was not tested. Its node and its time may differ in a rerun. */
+    record OfCheck(int position, Verdict verdict) implements Symptom {
+
+        @Override
+        public boolean showsIn(RunResult rerun) {
+            if (position >= rerun.verdicts().size()) {
+                return false;
+            }
+            Verdict again = rerun.verdicts().get(position);
+            return again.name().equals(verdict.name())
+                    && again.holds() == verdict.holds()
+                    && again.isVacuous() == verdict.isVacuous();
+        }
+    }
+
+    /** A planned fault had no effect. */
+    record IdleFault(FaultReport.Line fault) implements Symptom {
+
+        @Override
+        public boolean showsIn(RunResult rerun) {
+            return rerun.ledger().lines().stream()
+                    .anyMatch(line -> line.entry().equals(fault.entry()) && line.isIdle());
+        }
+    }
+
+    /** Empty if the run has passed, or was cut short, or is vacuous only because its random faults have tested too little. */
+    static Optional<Symptom> of(RunResult run) {
+        boolean isCutShort =
+                RunExecutor.complete(run).isEmpty() || EventLimit.remedy(run).isPresent();
+        if (run.outcome() == Status.PASS || isCutShort) {
+            return Optional.empty();
+        }
+        Optional<Verdict> untested = run.verdicts().stream()
+                .limit(run.scenario().claims().size())
+                .filter(Verdict::isVacuous)
+                .findFirst();
+        Optional<Verdict> check = FailureStory.firstFailure(run).or(() -> untested);
+        if (check.isPresent()) {
+            return Optional.of(new OfCheck(run.verdicts().indexOf(check.get()), check.get()));
+        }
+        return run.ledger().lines().stream()
+                .filter(FaultReport.Line::isIdle)
+                .findFirst()
+                .map(IdleFault::new);
+    }
+}

@@ -1,0 +1,145 @@
+package dsim.scenarios.run;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import dsim.check.Verdict;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Value;
+import dsim.fault.FaultKind;
+import dsim.fault.FaultReport;
+import dsim.scenarios.trail.Causes;
+import dsim.scenarios.trail.Disturbance;
+import dsim.scenarios.trail.Disturbance.Noise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports the causes of a failed or vacuous run. Each sentence states the result of a run that was made. */
+record CauseReport(RunResult result, Causes causes) {
+
+    private static final int OTHERS_MAX = 3;
+
+    ImmutableList<Section> ofVacuousRun() {
+        return ImmutableList.of(fields(), answer());
+    }
+
+    Answer answer() {
+        if (causes.enough().isEmpty()) {
+            return Answer.of(untried());
+        }
+        List<Disturbance> enough = causes.enough().get();
+        if (enough.isEmpty()) {
+            return Answer.of(withoutAnyFault());
+        }
+        return Answer.of(enough(enough), causes.others().isEmpty() ? "" : without(others("other faults")));
+    }
+
+    private boolean hasFailed() {
+        return causes.check().filter(check -> !check.holds()).isPresent();
+    }
+
+    private String enough(List<Disturbance> enough) {
+        String outcome = hasFailed()
+                ? (causes.otherFailure().isEmpty() ? "for this failure" : "to make this check fail")
+                : causes.check()
+                        .map(check -> "to leave '" + check.name() + "' untested")
+                        .orElseGet(() -> "to leave " + idleFault() + " without effect");
+        String noun = enough.stream().allMatch(CauseReport::isLostMessage) ? "lost message" : "fault";
+        String subject = enough.size() == 1
+                ? "One " + noun + " is"
+                : "Together, " + Numbers.counted(enough.size(), noun) + " are";
+        return subject + " enough " + outcome + ": " + listed(Lists.transform(enough, this::name)) + ".";
+    }
+
+    private String idleFault() {
+        FaultReport.Line idle = result.ledger().lines().stream()
+                .filter(FaultReport.Line::isIdle)
+                .findFirst()
+                .orElseThrow();
+        return new FaultText(result.scenario()).noun(idle);
+    }
+
+    private String withoutAnyFault() {
+        if (causes.others().isEmpty()) {
+            return hasFailed() ? "The check fails without any fault." : "";
+        }
+        String faults = causes.check().isPresent() ? "any fault" : "any other fault";
+        return without(faults + (causes.others().contains(Noise.LOSS) ? " or random loss" : ""));
+    }
+
+    private String without(String faults) {
+        if (causes.check().isEmpty()) {
+            return "Even without " + faults + ", " + idleFault() + " has no effect.";
+        }
+        String otherwise = causes.otherFailure()
+                .map(verdict -> ", but differently: " + RunReport.explanation(verdict))
+                .orElse("");
+        return (hasFailed()
+                        ? "The check also fails without "
+                        : "The check '" + causes.check().get().name() + "' is also untested without ")
+                + faults + otherwise + ".";
+    }
+
+    private String untried() {
+        if (causes.others().isEmpty()) {
+            return "";
+        }
+        String reason = result.scenario().hasPrograms()
+                ? "dsim has not tried the programs without "
+                : "Within its limit of reruns, dsim has not found the cause among ";
+        return reason + others("faults") + ".";
+    }
+
+    /** Names the other suspects, or counts them if they are many. */
+    private String others(String noun) {
+        List<Disturbance> others = causes.others();
+        if (others.size() <= OTHERS_MAX) {
+            return listed(Lists.transform(others, this::name));
+        }
+        List<String> names = new ArrayList<>();
+        others.stream().filter(Noise.class::isInstance).map(this::name).forEach(names::add);
+        names.add("the " + Numbers.grouped(others.size() - names.size()) + " " + noun);
+        return listed(names);
+    }
+
+    private static String listed(List<String> names) {
+        int last = names.size() - 1;
+        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + ", and " + names.get(last);
+    }
+
+    private static boolean isLostMessage(Disturbance cause) {
+        return cause instanceof Disturbance.OfFault fault
+                && fault.line().entry().fault().kind() == FaultKind.LOSE;
+    }
+
+    private String name(Disturbance cause) {
+        if (cause instanceof Disturbance.OfFault fault) {
+            return new FaultText(result.scenario()).noun(fault.line());
+        }
+        return cause == Noise.LOSS ? "the random loss" : "the random duplicates";
+    }
+
+    /** The field {@code causes} of the JSON. */
+    Section fields() {
+        Map<String, ?> fields = ImmutableMap.of(
+                "check", causes.check().map(Verdict::name),
+                "enough", causes.enough().map(enough -> Lists.transform(enough, CauseReport::fieldsOf)),
+                "others", Lists.transform(causes.others(), CauseReport::fieldsOf),
+                "reruns", causes.reruns());
+        return new Value.Fields(() -> ImmutableMap.of("causes", fields)).asSection();
+    }
+
+    private static Map<String, ?> fieldsOf(Disturbance cause) {
+        if (cause instanceof Disturbance.OfFault fault) {
+            FaultReport.Line line = fault.line();
+            return ImmutableMap.of(
+                    "fault", line.entry().text(), "armedAt", line.armedAtNanos().orElseThrow());
+        }
+        return ImmutableMap.of(
+                "fault", cause == Noise.LOSS ? "network.loss" : "network.duplicate", "armedAt", Optional.empty());
+    }
+}

@@ -1,0 +1,34 @@
+package dsim.scenarios.trail;
+
+import com.google.common.collect.ImmutableList;
+import dsim.check.Verdict;
+import dsim.fault.FaultReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The result of rerunning a failed or vacuous run with fewer disturbances.
+ *
+ * @param check the failed or untested check; empty if the run is vacuous only because a fault had no effect
+ * @param enough the disturbances with which a rerun had the same outcome; empty if the search had no result
+ * @param others the remaining suspects
+ * @param otherFailure the check's verdict in that rerun, if the check has failed for other nodes there
+ */
+public record Causes(
+        Optional<Verdict> check,
+        Optional<ImmutableList<Disturbance>> enough,
+        ImmutableList<Disturbance> others,
+        Optional<Verdict> otherFailure,
+        int reruns) {
+
+    /** The causes, followed by the planned faults that have begun. */
+    public List<Disturbance> with(List<FaultReport.Line> planned) {
+        Stream<Disturbance> begun = planned.stream()
+                .filter(line -> line.armedAtNanos().isPresent() && !line.entry().isRandom())
+                .map(Disturbance.OfFault::new);
+        return Stream.concat(enough.orElse(ImmutableList.of()).stream(), begun)
+                .distinct()
+                .toList();
+    }
+}
