@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.io.BaseEncoding;
 import dsim.document.Numbers;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.trace.Bookkeeping;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ final class MessageText {
 
     private static final Pattern COMMA_BEFORE_FIELD = Pattern.compile(", ?(\\w+=)");
 
+    /** A value that is a record or a word. */
+    private static final String FIELD_VALUE = "(\\[[^\\[\\]]*]|[^ \\[]*)(?= |$)";
+
     private final TrailRecorder recorder;
     private final UnaryOperator<String> readable;
     private final Map<Step, String> contents = new HashMap<>();
@@ -46,6 +50,17 @@ final class MessageText {
     /** The text of a step's subject. For a message, it includes the type. */
     String of(Step step) {
         return contents.computeIfAbsent(step, this::read);
+    }
+
+    /** The text of a message without the fields that the narration and the player leave out too. */
+    String withoutBookkeeping(Step message) {
+        String text = of(message);
+        if (MessageTypes.contentOf(message.subject()) instanceof Bookkeeping content) {
+            for (String name : content.bookkeepingFields()) {
+                text = text.replaceFirst(" " + Pattern.quote(name) + "=" + FIELD_VALUE, "");
+            }
+        }
+        return text;
     }
 
     private String read(Step step) {

@@ -17,6 +17,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +37,9 @@ final class StepText {
     private final List<String> values;
     private final List<Step> crashes;
     private final SenderFields senderFields;
-    private final ConstantFields constantFields;
+
     private final Map<Step, String> narration = new HashMap<>();
+    private final Set<Step> passedOver = new HashSet<>();
 
     StepText(
             FailedRun run,
@@ -53,7 +55,7 @@ final class StepText {
         this.values = values;
         this.crashes = recorded.stream().filter(step -> step.is(Kind.CRASH)).toList();
         this.senderFields = new SenderFields(recorded, texts);
-        this.constantFields = new ConstantFields(recorded, texts);
+
         run.scenario().algorithms().forEach(algorithm -> narrate(algorithm, recorded));
     }
 
@@ -68,15 +70,22 @@ final class StepText {
                     && !(step.subject() instanceof Incident)
                     && step.atNanos() <= run.failure().atNanos()) {
                 try {
-                    narrator.apply(step.event)
-                            .filter(any -> step.is(Kind.OBSERVATION))
-                            .ifPresent(sentence -> narration.put(step, sentence));
+                    Optional<String> sentence = narrator.apply(step.event);
+                    if (step.is(Kind.OBSERVATION) && algorithm.hasNarrator()) {
+                        sentence.ifPresentOrElse(told -> narration.put(step, told), () -> passedOver.add(step));
+                    }
                 } catch (RuntimeException e) {
                     return; // the narrator needs an event that was not kept, so later observations are shown with their
                     // fields
                 }
             }
         }
+    }
+
+    /** Whether a step is an observation that the algorithm's narrator does not tell, and that the failed check does not object to. */
+    boolean isInternal(Step step) {
+        boolean isObjectedTo = !complaint.isOmission && complaint.facts.contains(step);
+        return passedOver.contains(step) && predicate(step).isEmpty() && !isObjectedTo;
     }
 
     static String time(long nanos) {
@@ -113,7 +122,7 @@ final class StepText {
         }
         String link = names(row, Step::sender) + " -> " + names(row, Step::receiver) + ": ";
         String fate = fate(first);
-        String content = constantFields.removeFrom(first);
+        String content = texts.withoutBookkeeping(first);
         if (link.length() + content.length() + fate.length() > Trail.WIDTH) {
             content = senderFields.removeFrom(content);
         }

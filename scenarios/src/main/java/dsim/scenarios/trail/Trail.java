@@ -151,7 +151,9 @@ public final class Trail {
                 group -> written.computeIfAbsent(group, each -> row(each, length.applyAsInt(each)));
         Excerpt best = excerptOf(chosen, rowOf);
         for (Step step : ranked) {
-            if (chosen.stream().anyMatch(shown -> text.areOneSeries(shown, step)) || !chosen.add(step)) {
+            if (text.isInternal(step)
+                    || chosen.stream().anyMatch(shown -> text.areOneSeries(shown, step))
+                    || !chosen.add(step)) {
                 continue;
             }
             Excerpt longer = excerptOf(chosen, rowOf);

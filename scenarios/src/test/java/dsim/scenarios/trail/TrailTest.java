@@ -127,12 +127,12 @@ class TrailTest {
     }
 
     @Test
-    void keepsBookkeepingThatVaries(@TempDir Path directory) {
+    void leavesOutBookkeepingThatVaries(@TempDir Path directory) {
         String out = Shell.in(directory)
                 .run("run", "ring-process-five-starts", "--until", "1.12s", "--details")
                 .out();
 
-        assertTrue(out.contains("Coordinator lap=[starter=5 number=2]"), out);
+        assertTrue(out.contains("Coordinator up=[5, 6, 7, 8, 1, 2, 3, 4]"), out);
     }
 
     @Test
