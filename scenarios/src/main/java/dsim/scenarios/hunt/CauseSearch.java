@@ -45,9 +45,13 @@ final class CauseSearch {
         suspects.removeIf(suspect -> fixed.contains(suspect) || !precedesFailure(suspect));
         Optional<ImmutableList<Disturbance>> fewest =
                 run.scenario().hasPrograms() ? Optional.empty() : fewest(suspects);
-        fewest.ifPresent(suspects::removeAll);
+
         Optional<ImmutableList<Disturbance>> enough =
                 fewest.map(found -> withSingleMessages(found).orElse(found));
+        enough.ifPresent(suspects::removeAll);
+        if (!enough.equals(fewest)) {
+            suspects.remove(Noise.LOSS); // its messages are among the causes
+        }
         return new Causes(
                 check, enough, ImmutableList.copyOf(suspects), enough.flatMap(this::otherFailure), reruns.count());
     }
@@ -79,8 +83,7 @@ final class CauseSearch {
                 .filter(this::precedesFailure)
                 .toList();
         return SingleMessages.fewest(lost, some -> isEnough(Iterables.concat(others, some)), MESSAGES_MAX)
-                .flatMap(few -> fewest(ImmutableList.copyOf(Iterables.concat(others, few))))
-                .filter(found -> found.containsAll(others));
+                .flatMap(few -> fewest(ImmutableList.copyOf(Iterables.concat(others, few))));
     }
 
     private boolean isEnough(Iterable<Disturbance> kept) {

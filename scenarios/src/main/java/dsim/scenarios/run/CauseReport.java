@@ -8,6 +8,7 @@ import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Value;
+import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.scenarios.trail.Causes;
@@ -48,11 +49,17 @@ record CauseReport(RunResult result, Causes causes) {
                 : causes.check()
                         .map(check -> "to leave '" + check.name() + "' untested")
                         .orElseGet(() -> "to leave " + idleFault() + " without effect");
-        String noun = enough.stream().allMatch(CauseReport::isLostMessage) ? "lost message" : "fault";
-        String subject = enough.size() == 1
-                ? "One " + noun + " is"
-                : "Together, " + Numbers.counted(enough.size(), noun) + " are";
-        return subject + " enough " + outcome + ": " + listed(Lists.transform(enough, this::name)) + ".";
+        String names = listed(Lists.transform(enough, this::name));
+        if (enough.size() > 1) {
+            return "Together, " + names + " are enough " + outcome + ".";
+        }
+        if (enough.get(0) instanceof Disturbance.OfFault fault) {
+            Fault only = fault.line().entry().fault();
+            return only.kind() == FaultKind.LOSE
+                    ? "One lost message is enough " + outcome + ": " + FaultText.ofMessage(only) + "."
+                    : "One fault is enough " + outcome + ": " + names + ".";
+        }
+        return "By itself, " + names + " is enough " + outcome + ".";
     }
 
     private String idleFault() {
@@ -108,19 +115,14 @@ record CauseReport(RunResult result, Causes causes) {
 
     private static String listed(List<String> names) {
         int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + ", and " + names.get(last);
-    }
-
-    private static boolean isLostMessage(Disturbance cause) {
-        return cause instanceof Disturbance.OfFault fault
-                && fault.line().entry().fault().kind() == FaultKind.LOSE;
+        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
     private String name(Disturbance cause) {
         if (cause instanceof Disturbance.OfFault fault) {
             return new FaultText(result.scenario()).noun(fault.line());
         }
-        return cause == Noise.LOSS ? "the random loss" : "the random duplicates";
+        return cause == Noise.LOSS ? "the random loss" : "the random duplication";
     }
 
     /** The field {@code causes} of the JSON. */

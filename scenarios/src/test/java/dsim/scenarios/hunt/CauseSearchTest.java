@@ -1,0 +1,121 @@
+package dsim.scenarios.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class CauseSearchTest {
+
+    private static final String RING = "run ring-process-five-starts --seed 561 --crash p7@1020ms --loss 10%";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void findsTheLostMessageBesideAHarmlessCrash() {
+        JsonNode run = json(RING);
+
+        assertEquals(List.of("lose p5->p6 Coordinator#1"), faults(run, "enough"));
+        assertEquals(List.of("crash p7"), faults(run, "others"));
+    }
+
+    @Test
+    void aReplayAndItsPageNameTheSameCauses() throws IOException {
+        JsonNode run = json(RING + " --out saved");
+
+        JsonNode replay = json("replay saved --html page.html");
+
+        assertEquals(run.get("causes"), replay.get("causes"));
+        assertEquals(run.get("story"), replay.get("story"));
+        assertTrue(Files.readString(directory.resolve("page.html")).contains("Coordinator to p6"));
+    }
+
+    @Test
+    void namesNoFaultIfTheLatencyExceedsTheTimeout() {
+        JsonNode run = json("run gcd-birthday-election --latency 5s --crash student1@7s+1s");
+
+        assertEquals(List.of(), faults(run, "enough"));
+        assertEquals(List.of("crash student1"), faults(run, "others"));
+    }
+
+    @Test
+    void blamesTheWholeLossOverTcp() {
+        assertEquals(List.of("network.loss"), faults(json("run bitcoin-lab --loss 70%"), "enough"));
+    }
+
+    @Test
+    void aFaultAfterTheFailureIsNoSuspectButIsShown() {
+        JsonNode run = json("run bully-leader-crash --loss 0% --partition p1@1s --crash p2@30s+1s");
+
+        assertEquals(List.of("crash leader"), faults(run, "others"));
+        assertTrue(run.get("story").valueStream().anyMatch(row -> row.get("at").asLong() == 30_000_000_000L));
+    }
+
+    @Test
+    void aCrashKeepsItsRestart() throws IOException {
+        Files.writeString(directory.resolve("two.yaml"), """
+                stop: {at: 10s}
+                nodes: {server: {run: uppercase-server}, client: {run: uppercase-client, start: 3s}}
+                faults:
+                  - {at: 2.5s, for: 6s, partition: {blocks: [client, all]}}
+                  - {at: 1s, crash: server}
+                  - {at: 2s, restart: last-crashed}
+                expect: [{at: end, metric: requests.done, min: 1}]
+                """);
+
+        assertEquals(List.of("crash server"), faults(json("run two.yaml"), "others"));
+    }
+
+    /** One answered client would pass the check, so the failure needs all 30 faults. */
+    @Test
+    void givesUpAfterTwentyRerunsAndOffersAHunt() throws IOException {
+        String cuts = IntStream.rangeClosed(1, 30)
+                .mapToObj(i -> "{at: 1s, cut: {between: [server, c" + i + "]}}")
+                .collect(Collectors.joining(", "));
+        Files.writeString(directory.resolve("many.yaml"), """
+                stop: {at: 10s}
+                nodes: {server: {run: uppercase-server}, c: {run: uppercase-client, count: 30, start: 3s}}
+                expect: [{at: end, metric: requests.done, min: 1}]
+                faults:\s""" + "[" + cuts + "]");
+
+        JsonNode run = json("run many.yaml --seed 4 --out saved");
+
+        assertTrue(run.at("/causes/enough").isNull());
+        assertEquals(20, run.at("/causes/reruns").asInt());
+        assertEquals(30, faults(run, "others").size());
+        assertTrue(run.get("next").toString().contains("hunt saved --seeds 4..4"));
+        assertEquals(
+                1,
+                Shell.in(directory)
+                        .run("hunt", "saved", "--seeds", "4..4", "--no-shrink")
+                        .exitCode());
+    }
+
+    @Test
+    void aRunThatPassesHasNoCauses() {
+        assertFalse(json("run bully-leader-crash").has("causes"));
+    }
+
+    private static List<String> faults(JsonNode run, String field) {
+        assertTrue(run.at("/causes/" + field).isArray(), run.path("causes").toString());
+        return run.at("/causes/" + field).findValuesAsString("fault");
+    }
+
+    private JsonNode json(String command) {
+        Shell.Said said = Shell.in(directory).run((command + " --json").split(" ", -1));
+        assertFalse(said.out().isEmpty(), said.err());
+        return JsonMapper.shared().readTree(said.out());
+    }
+}
