@@ -18,6 +18,12 @@ public sealed interface Hint extends Section {
     /** The short answer fills the screen, so only the whole report shows the next commands. */
     record NextOnlyInDetails() implements Hint {}
 
+    /** Among the evidence of an answer: some of its sentences have an emphasis. */
+    record Emphasized(Emphasis emphasis, ImmutableList<String> sentences) implements Hint {}
+
+    /** From this position on, the faults of a run were drawn at random, so a long story may fold them. */
+    record DrawnFaults(int first) implements Hint {}
+
     /** The short answer ends with these sections, so that they neither scroll off the screen nor are left out. */
     record Closing(ImmutableList<Section> sections) implements Hint {}
 

@@ -112,7 +112,7 @@ final class Caveats implements TraceSink {
                     + " price had arrived. For this feed, set inverse to never.";
         }
         return hasFullDatagram && !ranked.isEmpty() && ranked.get(0).mixesTimes()
-                ? "This cycle mixes old and new prices, perhaps because a part of a table was lost or late. 'live arbitrage --offline' searches whole tables."
+                ? "This cycle mixes old and new prices. 'live arbitrage --offline' searches whole tables."
                 : "";
     }
 }

@@ -100,7 +100,7 @@ final class CycleReport implements ReportObserver {
         } else {
             boolean isSample = detectors.size() > DETECTORS_MAX;
             String title = isSample ? "The first detector of each group" : "Detectors";
-            sections.add(detectors(title), Answer.of(finders(isSample)).showing(detectors(isSample ? title : "")));
+            sections.add(detectors(title), Answer.of(finders()).showing(detectors(isSample ? title : "")));
         }
         if (!ranked.isEmpty()) {
             Cycle cycle = ranked.get(0).peak();
@@ -160,16 +160,16 @@ final class CycleReport implements ReportObserver {
                 .orElse("");
     }
 
-    /** Says how many detectors find a cycle, unless the table shows that. */
-    private String finders(boolean isSample) {
+    /** Says how many detectors find a cycle. */
+    private String finders() {
         long finders =
                 detectors.stream().filter(node -> found.findsOf(node) > 0).count();
         if (finders == 0) {
             return "No detector finds a profitable cycle.";
         }
-        return isSample && finders < detectors.size()
+        return finders < detectors.size()
                 ? "A cycle is found by only " + finders + " of " + detectors.size() + " detectors."
-                : "";
+                : "Each of the " + finders + " detectors finds a profitable cycle.";
     }
 
     private static Table gains(List<Route> ranked) {

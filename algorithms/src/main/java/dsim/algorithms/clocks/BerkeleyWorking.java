@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Shows how the lab's master has computed one round: the first of the rounds in which the most slaves took part. */
@@ -37,6 +38,11 @@ final class BerkeleyWorking implements TraceSink {
     private Duration average = Duration.ZERO;
     private long atNanos;
     private boolean followsSmallerRound;
+    private int rounds;
+    private long lastRoundNanos;
+
+    /** The number of rounds in which each slave has taken part. */
+    private final Map<Address, Integer> attendance = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
     @Override
     public void on(TraceEvent event) {
@@ -72,6 +78,9 @@ final class BerkeleyWorking implements TraceSink {
                 applied.put(event.node(), average);
             }
             round.keySet().forEach(slave -> roundsTo(names.of(slave)).add(event.timeNanos()));
+            round.keySet().forEach(slave -> attendance.merge(names.of(slave), 1, Integer::sum));
+            rounds++;
+            lastRoundNanos = event.timeNanos();
             round.clear();
         }
     }
@@ -125,10 +134,31 @@ final class BerkeleyWorking implements TraceSink {
         return hasRound()
                 ? "In the round at " + Numbers.seconds(atNanos / 1e9) + ", the average of the " + differences.size()
                         + " differences is " + ClockText.signed(average.toNanos())
-                        + ". Each correction is this average minus the clock's difference."
+                        + "; each correction is this average minus the clock's difference."
                         + (followsSmallerRound
                                 ? " An earlier round with fewer slaves had already moved the clocks."
                                 : "")
                 : "";
+    }
+
+    /** Counts the rounds, and names the slave that has missed the most. Empty if there was no round, or if there are several masters. */
+    String attendanceInWords() {
+        if (!hasRound() || reported.size() > 1) {
+            return "";
+        }
+        List<Map.Entry<Address, Integer>> absent = attendance.entrySet().stream()
+                .filter(slave -> slave.getValue() < rounds)
+                .sorted(Map.Entry.comparingByValue())
+                .toList();
+        String held = "The master completes " + Numbers.counted(rounds, "round")
+                + (rounds == 1 ? "" : ", the last at " + Numbers.seconds(lastRoundNanos / 1e9));
+        if (absent.isEmpty()) {
+            return held + ".";
+        }
+        return held + ", but " + (rounds - absent.get(0).getValue()) + " of them without "
+                + absent.get(0).getKey().name()
+                + (absent.size() == 1
+                        ? "."
+                        : ", and some without " + Numbers.counted(absent.size() - 1, "other slave") + ".");
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class ClockAgreement implements Condition {
 
     /** The lab's Berkeley protocol claims no bound, and one of its dialects sends whole seconds. */
-    private static final long TOLERANCE_NANOS = 1_000_000_000;
+    static final long TOLERANCE_NANOS = 1_000_000_000;
 
     private record Clock(Address node, long offsetNanos, long boundNanos) {
         long earliestNanos() {

@@ -11,6 +11,7 @@ import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.TrueClocks.Reading;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
 final class ClockAnswer implements ReportObserver {
 
     private static final int CLOCKS_MAX = 6;
+    private static final int CLIENTS_NAMED = 2;
 
     private final TrueClocks clocks;
     private final Map<Address, Reading> first = new HashMap<>();
@@ -101,14 +104,10 @@ final class ClockAnswer implements ReportObserver {
         }
         Table errors = table();
         Table working = round.hasRound() ? withErrors(round.columnsWithMoves(fixed)) : withErrors(estimates.columns());
-        Answer answer = Answer.of(
-                uncorrected.inWords().map(clause -> clause + ".").orElse(""),
-                round.averageInWords(),
-                isTrueTimeKnown() && estimates.hasLaterCorrections()
-                        ? "T belongs to a clock's first correction, and the final error to its last."
-                        : "",
-                skewInWords(),
-                isTrueTimeKnown() ? remark() : "");
+        boolean showsErrors = isTrueTimeKnown()
+                && !round.hasRound()
+                && working.rows().size() + errors.rows().size() <= CLOCKS_MAX;
+        Answer answer = sentences(showsErrors);
         List<Section> sections = new ArrayList<>();
         if (!working.rows().isEmpty()) {
             sections.add(working);
@@ -117,11 +116,58 @@ final class ClockAnswer implements ReportObserver {
         if (isTrueTimeKnown() && errors.rows().size() <= CLOCKS_MAX) {
             sections.add(errors);
         }
-        boolean showsErrors = isTrueTimeKnown()
-                && !round.hasRound()
-                && working.rows().size() + errors.rows().size() <= CLOCKS_MAX;
         sections.add(showsErrors ? answer.showing(errors) : answer);
         return ImmutableList.copyOf(sections);
+    }
+
+    private Answer sentences(boolean showsErrors) {
+        String conclusion = isTrueTimeKnown() ? conclusion() : "";
+        boolean isSkewTold = !conclusion.isEmpty() && round.hasRound();
+        return Answer.in(List.of(
+                Emphasis.CONCLUSION.of(conclusion),
+                Emphasis.PROBLEM.of(
+                        uncorrected.inWords().map(clause -> clause + ".").orElse("")),
+                Answer.of(
+                        round.averageInWords(),
+                        round.attendanceInWords(),
+                        isTrueTimeKnown() && estimates.hasLaterCorrections()
+                                ? "T belongs to a clock's first correction, and the final error to its last."
+                                : ""),
+                isSkewTold ? Emphasis.DETAIL.of(skewInWords()) : Answer.of(skewInWords()),
+                showsErrors ? Answer.of(remark()) : Emphasis.DETAIL.of(isTrueTimeKnown() ? remark() : "")));
+    }
+
+    /** Says on which time the clocks of a master agree, or else how far the clocks are off. */
+    private String conclusion() {
+        LongSummaryStatistics offsets = offsetsAtEnd().summaryStatistics();
+        long spread = offsets.getMax() - offsets.getMin();
+        String clocksLeft = last.size() < first.size() ? "running clocks" : "clocks";
+        if ((round.hasRound() || hasMaster) && last.size() > 1) {
+            return "At the end, the " + last.size() + " " + clocksLeft
+                    + (spread > ClockAgreement.TOLERANCE_NANOS
+                            ? " do not agree: they are " + ClockText.span(spread) + " apart."
+                            : " agree within " + ClockText.span(spread) + ", and are on average "
+                                    + error(Math.round(offsets.getAverage() / 1e6) * 1_000_000) + ".");
+        }
+        List<String> ofClients = last.entrySet().stream()
+                .filter(clock -> clients.contains(clock.getKey()))
+                .map(clock ->
+                        clock.getKey().host() + " is " + error(clock.getValue().offsetNanos()))
+                .toList();
+        if (!ofClients.isEmpty() && ofClients.size() <= CLIENTS_NAMED) {
+            return "At the end, " + String.join(", and ", ofClients) + ".";
+        }
+        long largest = Math.max(offsets.getMax(), -offsets.getMin());
+        return last.size() < 2
+                ? ""
+                : "At the end, the " + clocksLeft + " are up to " + ClockText.span(largest) + " off the true time.";
+    }
+
+    private static String error(long offsetNanos) {
+        return offsetNanos == 0
+                ? "on the true time"
+                : ClockText.span(Math.abs(offsetNanos)) + (offsetNanos < 0 ? " behind" : " ahead of")
+                        + " the true time";
     }
 
     private boolean isTrueTimeKnown() {
@@ -174,12 +220,9 @@ final class ClockAnswer implements ReportObserver {
     }
 
     private String remark() {
-        if (last.size() > CLOCKS_MAX) {
-            return "At the end, they are up to "
-                    + ClockText.span(offsetsAtEnd().map(Math::abs).max().orElseThrow()) + " off the true time.";
-        }
+
         if (hasHandshakes && hasBounds()) {
-            return "The textbook's bound is RTT/2. A claimed bound adds the time that connecting took.";
+            return "The textbook's bound is RTT/2; a claimed bound adds the time for connecting.";
         }
         return hasMaster && hasBounds()
                 ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."

@@ -7,7 +7,7 @@ import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.ClockObservation.Estimated;
 import dsim.algorithms.clocks.ClockObservation.GaveWay;
 import dsim.check.ReportObserver;
-import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
@@ -58,7 +58,7 @@ final class Outliers implements ReportObserver {
             return ImmutableList.of();
         }
         String clocks = leftOut.size() > NAMES_MAX ? leftOut.size() + " clocks" : String.join(", ", leftOut);
-        return ImmutableList.of(Answer.of("The master leaves " + clocks
+        return ImmutableList.of(Emphasis.PROBLEM.of("The master leaves " + clocks
                 + " out of an average, because it only averages clocks within " + Numbers.seconds(gamma.toNanos() / 1e9)
                 + " of each other. To include more clocks, raise the parameter gamma of all nodes."));
     }

@@ -67,7 +67,7 @@ final class UncorrectedClocks implements TraceSink {
         return ImmutableList.copyOf(waiting.keySet());
     }
 
-    /** Names the clocks in a clause, with the reason of the first clock. Empty if all running clocks have been corrected. */
+    /** Names the clocks in a clause, with their reason if they share one. Empty if all running clocks have been corrected. */
     Optional<String> inWords() {
         List<String> names = waiting.keySet().stream().map(Address::host).toList();
         if (names.isEmpty()) {
@@ -76,7 +76,8 @@ final class UncorrectedClocks implements TraceSink {
         int head = Math.min(names.size() - 1, NAMES_MAX);
         String last = head == names.size() - 1 ? names.get(head) : Numbers.counted(names.size() - head, "other");
         String subject = head == 0 ? last + " is" : String.join(", ", names.subList(0, head)) + " and " + last + " are";
-        return Optional.of(subject + " never corrected, because "
-                + waiting.values().iterator().next().reason);
+        List<String> reasons =
+                waiting.values().stream().map(Obstacle::reason).distinct().toList();
+        return Optional.of(subject + " never corrected" + (reasons.size() == 1 ? ": " + reasons.get(0) : ""));
     }
 }

@@ -38,7 +38,7 @@ public final class ElectionChecks {
                             }
                             Optional<Objection> objection = objection(leadership);
                             return objection.isPresent()
-                                    ? explanation.of(objection.get())
+                                    ? explanation.of(objection.get(), leadership)
                                     : leadership.name(leadership.holders().get(0))
                                             + (leadership.live() == 1
                                                     ? (leadership.hasFollowerTakenOver()
@@ -61,12 +61,12 @@ public final class ElectionChecks {
      */
     private record Objection(MemberStatus member, Optional<String> other) {
 
-        String text() {
+        String text(Leadership leadership) {
             if (other.isPresent()) {
                 return member.name() + " leads, and so does " + other.get();
             }
             return member.leader()
-                    .map(leader -> member.name() + " follows " + leader + ", which does not lead")
+                    .map(leader -> member.name() + " follows " + leadership.nameOf(leader) + ", which does not lead")
                     .orElse(member.name() + " knows no leader");
         }
     }
@@ -78,12 +78,12 @@ public final class ElectionChecks {
         private String text = "";
 
         @SuppressWarnings("ReferenceEquality") // an unchanged status is the same object
-        String of(Objection objection) {
+        String of(Objection objection, Leadership leadership) {
             if (last == null
                     || objection.member() != last.member()
                     || !objection.other().equals(last.other())) {
                 last = objection;
-                text = objection.text();
+                text = objection.text(leadership);
             }
             return text;
         }

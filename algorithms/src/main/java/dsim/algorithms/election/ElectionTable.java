@@ -1,11 +1,13 @@
 package dsim.algorithms.election;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
@@ -77,13 +79,7 @@ final class ElectionTable implements ReportObserver {
         ImmutableList<ImmutableList<Value>> rows =
                 history.elections().stream().map(this::row).collect(ImmutableList.toImmutableList());
         return ImmutableList.of(
-                Answer.of(
-                        history.disagreement()
-                                .map(clause -> "At the end, " + clause + ".")
-                                .orElse(""),
-                        cost(),
-                        costWithAcks(),
-                        hasPrograms ? "" : causes()),
+                Answer.of(cost(), disagreement(), costWithAcks(), hasPrograms ? "" : causes()),
                 new Table(
                         "elections",
                         rows.isEmpty() ? "" : hasPrograms ? "Elections and messages of dsim's members" : "Elections",
@@ -100,6 +96,14 @@ final class ElectionTable implements ReportObserver {
                         rows));
     }
 
+    private String disagreement() {
+        boolean isElecting = !history.elections().isEmpty()
+                && Iterables.getLast(history.elections()).leader.isEmpty();
+        return history.disagreement()
+                .map(clause -> "At the end, " + clause + (isElecting ? "; the last election is unfinished." : "."))
+                .orElse("");
+    }
+
     private String cost() {
         List<Integer> costs = history.elections().stream()
                 .map(election -> election.messages.size())
@@ -113,13 +117,10 @@ final class ElectionTable implements ReportObserver {
             return "For elections, dsim's members send " + sum + ".";
         } else if (costs.size() == 1) {
             ObservedElection only = history.elections().get(0);
-            String byKind = kinds.stream()
-                    .filter(only.messages::contains)
-                    .map(kind -> Numbers.grouped(only.messages.count(kind)) + "\u00a0" + kind)
-                    .collect(Collectors.joining(", "));
-            return "One election costs " + sum + (byKind.isEmpty() ? " " : " (" + byKind + ") ") + only.phrase() + ".";
+            return (only.hasSeveralOccasions() ? "Overlapping elections cost " : "One election costs ") + sum + byKind()
+                    + " " + only.phrase() + ".";
         }
-        String total = Numbers.grouped(costs.size()) + " elections cost " + sum;
+        String total = Numbers.grouped(costs.size()) + " elections cost " + sum + (costs.size() <= FEW ? byKind() : "");
         if (costs.size() > LISTED_MAX) {
             return Multimaps.index(history.elections(), election -> election.occasion.kind()).asMap().values().stream()
                     .map(ElectionTable::costOfCause)
@@ -128,6 +129,18 @@ final class ElectionTable implements ReportObserver {
         return history.elections().stream()
                 .map(election -> Numbers.grouped(election.messages.size()) + "\u00a0" + election.phrase())
                 .collect(Collectors.joining(", ", total + ": ", "."));
+    }
+
+    /** The messages of all elections by their kinds, in parentheses; empty if there are none. */
+    private String byKind() {
+        Multiset<String> messages = HashMultiset.create();
+        history.elections().forEach(election -> messages.addAll(election.messages));
+        return messages.isEmpty()
+                ? ""
+                : kinds.stream()
+                        .filter(messages::contains)
+                        .map(kind -> Numbers.grouped(messages.count(kind)) + "\u00a0" + kind)
+                        .collect(Collectors.joining(", ", " (", ")"));
     }
 
     /** The cost of all elections with one kind of occasion, such as {@code 134 after restarts}. */
@@ -146,7 +159,7 @@ final class ElectionTable implements ReportObserver {
         return acks == 0 || counted == 0
                 ? ""
                 : "As in the textbooks, this leaves out " + Numbers.counted(acks, "acknowledgement")
-                        + ". With them, the cost is " + Numbers.counted(counted + acks, "message") + ".";
+                        + "; with them, the cost is " + Numbers.counted(counted + acks, "message") + ".";
     }
 
     /** Explains why there were many elections, or else why they were expensive. */
@@ -156,7 +169,7 @@ final class ElectionTable implements ReportObserver {
                 .filter(election -> election.occasion.kind() == Occasion.Kind.FALSE_ALARM)
                 .toList();
         if (!alarms.isEmpty()) {
-            return all.size() > LISTED_MAX ? "" : falseAlarms(alarms);
+            return all.size() > LISTED_MAX ? "" : falseAlarm(alarms.get(0));
         }
         return all.stream()
                 .max(Comparator.comparingInt(election -> election.messages.size()))
@@ -166,19 +179,14 @@ final class ElectionTable implements ReportObserver {
                 .orElse("");
     }
 
-    private static String falseAlarms(List<ObservedElection> alarms) {
-        ObservedElection first = alarms.get(0);
+    private static String falseAlarm(ObservedElection first) {
         if (first.firstNode.host().equals(first.occasion.node())) {
             return ""; // a leader does not suspect itself
         }
-        String later = alarms.stream()
-                .skip(1)
-                .map(alarm -> alarm.firstNode.host() + " at " + time(alarm))
-                .collect(Collectors.joining(", "));
+
         return "At " + time(first) + ", " + first.firstNode.host() + " starts an election although the leader "
                 + first.occasion.node() + " is still running"
-                + (first.hasLeaderSteppedDown ? ", so " + first.occasion.node() + " steps down." : ".")
-                + (later.isEmpty() ? "" : " Later false alarms: " + later + ".");
+                + (first.hasLeaderSteppedDown ? ", so " + first.occasion.node() + " steps down." : ".");
     }
 
     private static String time(ObservedElection election) {

@@ -77,7 +77,8 @@ public final class ObservedElection {
 
     void addOccasion(Occasion later) {
         boolean isPartOfStart = occasion.kind() == Occasion.Kind.START && later.kind() == Occasion.Kind.JOIN;
-        if (occasion.kind() == Occasion.Kind.FALSE_ALARM && later.isFailure()) {
+        boolean lacksCause = occasion.kind() == Occasion.Kind.FALSE_ALARM || occasion.kind() == Occasion.Kind.UNKNOWN;
+        if (lacksCause && later.isFailure()) {
             occasion = later;
         } else if (later.changesMembers() && !isPartOfStart) {
             laterOccasions.add(later);
@@ -95,6 +96,10 @@ public final class ObservedElection {
     /** Whether the nodes are still electing because they have wrongly given up this leader. */
     boolean isFalseAlarmAbout(Address node) {
         return leader.isEmpty() && occasion.equals(new Occasion(Occasion.Kind.FALSE_ALARM, node.host()));
+    }
+
+    boolean hasSeveralOccasions() {
+        return laterOccasions.stream().anyMatch(later -> !later.equals(occasion));
     }
 
     boolean isUnderWay() {

@@ -19,10 +19,15 @@ record Occasion(Kind kind, String node) {
         PAUSE("during NODE's pause", "during pauses"),
         RESUMPTION("after NODE's pause", "after pauses"),
         PARTITION("in a partition", "in partitions"),
+        HEALING("after a partition ends", "after partitions end"),
+        REQUEST("when NODE is told to elect", "when nodes are told to elect"),
+        /** A node has given up a leader that was running and reachable. */
         FALSE_ALARM("after a false alarm", "after false alarms"),
         /** The leader is another program, so nothing shows whether it has crashed. */
         SILENCE("after NODE misses its leader", "after nodes miss their leader"),
-        OTHER_PROGRAM("because of another program", "because of other programs");
+        OTHER_PROGRAM("because of another program", "because of other programs"),
+        /** The events show no reason. */
+        UNKNOWN("when NODE starts one", "in other elections");
 
         private final String phrase;
 

@@ -1,6 +1,7 @@
 package dsim.algorithms.election;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
@@ -39,6 +40,12 @@ final class Occasions implements TraceSink {
     /** The last return of a node since an election last began. */
     private Optional<Occasion> lastReturn = Optional.empty();
 
+    /** Whether a partition has ended, and has left the nodes divided ever since. */
+    private boolean isHealing;
+
+    /** Whether the running handler reacts to a request of the workload. */
+    private boolean isRequested;
+
     @Override
     public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
         partitions.onPartsOfFault(parts);
@@ -57,7 +64,12 @@ final class Occasions implements TraceSink {
                 paused.remove(node);
                 lastReturn = Optional.of(occasion(Kind.RESUMPTION, node));
             }
-            case FAULT, FAULT_END -> partitions.on(event);
+            case FAULT, FAULT_END -> {
+                partitions.on(event);
+                isHealing |= Partitions.endsOne(event) && isDivided();
+            }
+            case ACTION -> isRequested = true;
+            case START, TIMER, DISCONNECT -> isRequested = false;
             case SEND -> {
                 if (partitions.separate(node, event.peer())) {
                     onCut(node, event.peer());
@@ -69,6 +81,7 @@ final class Occasions implements TraceSink {
                 }
             }
             case DELIVER -> {
+                isRequested = false;
                 if (cutOff.contains(node) && follows(node, event.peer())) {
                     cutOff.remove(node);
                 }
@@ -112,6 +125,14 @@ final class Occasions implements TraceSink {
         unsettled.remove(node);
         cutOff.remove(node);
         leaders.put(node, leader);
+        isHealing = isHealing && isDivided();
+    }
+
+    /** Whether the settled nodes have different leaders, or some have not heard from their leader since a cut. */
+    private boolean isDivided() {
+        Set<Address> settled = Sets.difference(leaders.keySet(), unsettled.keySet());
+        return settled.stream().anyMatch(cutOff::contains)
+                || settled.stream().map(leaders::get).distinct().count() > 1;
     }
 
     /**
@@ -135,8 +156,16 @@ final class Occasions implements TraceSink {
             return occasion(Kind.PAUSE, leader);
         } else if (missesLeader && (cutOff.contains(node) || partitions.separate(node, leader))) {
             return occasion(Kind.PARTITION, leader);
+        } else if (isForStranger) {
+            return occasion(Kind.OTHER_PROGRAM, node);
+        } else if (isRequested) {
+            return occasion(Kind.REQUEST, node);
+        } else if (isHealing) {
+            return returned.orElse(occasion(Kind.HEALING, leader));
+        } else if (missesLeader) {
+            return occasion(Kind.FALSE_ALARM, leader);
         }
-        return isForStranger ? occasion(Kind.OTHER_PROGRAM, node) : returned.orElse(occasion(Kind.FALSE_ALARM, leader));
+        return returned.orElse(occasion(Kind.UNKNOWN, node));
     }
 
     /** The crash, withdrawal or pause that keeps a node from leading, if there is one. */

@@ -28,9 +28,13 @@ final class Partitions implements TraceSink {
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.FAULT && CUTTING.contains(event.faultKind())) {
             inForce.add(partsOfNextFault);
-        } else if (event.kind() == TraceEvent.Kind.FAULT_END && CUTTING.contains(event.faultKind())) {
+        } else if (endsOne(event)) {
             inForce.remove(partsOfNextFault);
         }
+    }
+
+    static boolean endsOne(TraceEvent event) {
+        return event.kind() == TraceEvent.Kind.FAULT_END && CUTTING.contains(event.faultKind());
     }
 
     /** Whether the link between two nodes is cut in at least one direction. */

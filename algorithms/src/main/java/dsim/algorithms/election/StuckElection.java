@@ -6,16 +6,18 @@ import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Says who waits for what if nodes without probes end a run in disagreement. */
+/** Says what nobody has noticed if nodes without probes end a run in disagreement. */
 public final class StuckElection implements ReportObserver {
 
     private final boolean hasProbes;
@@ -66,41 +68,29 @@ public final class StuckElection implements ReportObserver {
                         .filter(MemberStatus::isLive)
                         .flatMap(member -> waitOf(member).stream())
                         .limit(1)
-                        .map(wait -> Answer.of(wait))
+                        .map(wait -> Emphasis.PROBLEM.of(wait))
                         .collect(ImmutableList.toImmutableList());
     }
 
     private Optional<String> waitOf(MemberStatus member) {
-        String name = member.node().host();
-        Optional<String> newest =
-                leadership.holders().reverse().stream().findFirst().map(Address::host);
         if (member.leader().isEmpty()) {
-            return Optional.of(name + " waits for an announcement, but "
-                    + newest.map(winner -> winner + "'s has not reached it.")
-                            .orElse(
-                                    hasElection
-                                            ? "no running node has won an election."
-                                            : "no node has started an election."));
-        } else if (member.leads()) {
-            return newest.filter(winner -> !winner.equals(name))
-                    .map(winner -> name + " still leads, because " + winner + "'s announcement has not reached it.");
+            return hasElection ? Optional.empty() : Optional.of("No node has started an election.");
         }
         return leadership.statuses().stream()
-                .filter(followed -> member.leader().get().equals(followed.self()) && !followed.leads())
+                .filter(followed -> member.leader().get().equals(followed.self()) && !followed.isLive())
                 .findFirst()
-                .flatMap(followed -> followed.isLive()
-                        ? newest.map(winner -> name + " has missed " + winner + "'s announcement.")
-                        : Optional.of(name + " relies on " + followed.node().host() + ", which is "
-                                + (followed.up() ? "paused" : "down") + ". Without 'probe-every', it never notices."));
+                .map(followed -> "Without 'probe-every', " + member.node().host() + " never notices that "
+                        + followed.node().host() + " is " + (followed.up() ? "paused." : "down."));
     }
 
     private Answer unnoticedCrash() {
         long later = crashedAtNanos.getAsLong() / Duration.ofSeconds(1).toNanos() + 1;
-        return Answer.of(
-                "No node notices that " + leader.orElseThrow().host()
-                        + " has crashed, because no node probes the leader.",
-                "To let the nodes notice it, give their group 'params: {probe-every: 1s}', and set 'stop.at'.",
-                "Or start an election with 'workload: [{at: " + later + "s, do: elect, node: "
-                        + running.iterator().next().host() + "}]'.");
+        return Answer.in(List.of(
+                Emphasis.PROBLEM.of(
+                        "No node notices that " + leader.orElseThrow().host()
+                                + " has crashed, because no node probes the leader.",
+                        "To let the nodes notice it, give their group 'params: {probe-every: 1s}', and set 'stop.at'."),
+                Emphasis.DETAIL.of("Or start an election with 'workload: [{at: " + later + "s, do: elect, node: "
+                        + running.iterator().next().host() + "}]'.")));
     }
 }

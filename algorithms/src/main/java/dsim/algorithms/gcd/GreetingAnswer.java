@@ -43,6 +43,7 @@ final class GreetingAnswer implements ReportObserver {
         Optional<String> withoutList = Optional.of("the run ends before an answer");
         OptionalLong tookNanos = OptionalLong.empty();
         int answers;
+        boolean hasCrashed;
 
         Client(String name, long startNanos) {
             this.name = name;
@@ -63,6 +64,7 @@ final class GreetingAnswer implements ReportObserver {
             } else if (event.subject() instanceof MemberUnreachable silent) {
                 add(silent.member(), silent.why());
             } else if (event.kind() == TraceEvent.Kind.CRASH && tookNanos.isEmpty()) {
+                hasCrashed = true;
                 withoutList = withoutList.map(any -> "the client crashes first");
             } else if (event.subject() instanceof Finished) {
                 tookNanos = OptionalLong.of(event.timeNanos() - startNanos);
@@ -76,7 +78,8 @@ final class GreetingAnswer implements ReportObserver {
 
         Table members() {
             List<Reply> all = new ArrayList<>(replies);
-            awaited.forEach(member -> all.add(new Reply(member, "no answer before the end of the run")));
+            String silence = "no answer before " + (hasCrashed ? "the client crashes" : "the end of the run");
+            awaited.forEach(member -> all.add(new Reply(member, silence)));
             return Table.of("members", "Members", all)
                     .words("member", "member", reply -> reply.member().name())
                     .with(Column.below("answer", "answer"), Reply::text)
@@ -115,7 +118,7 @@ final class GreetingAnswer implements ReportObserver {
                         + Numbers.counted(first.answers, "answer") + ".");
         String time = first.tookNanos.isPresent()
                 ? "The client finishes " + Numbers.seconds(first.tookNanos.getAsLong() / 1e9) + " after its start."
-                : "";
+                : "The client does not finish.";
         String all = clients.size() == 1
                 ? ""
                 : "Together, the " + Numbers.counted(clients.size(), "client") + " get "
@@ -125,7 +128,7 @@ final class GreetingAnswer implements ReportObserver {
                                         .sum(),
                                 "answer") + ".";
         Table shown = shortened(members, SHOWN_MAX);
-        return ImmutableList.of(members, Answer.of(result, time, all).showing(shown));
+        return ImmutableList.of(members, Answer.of(time, result, all).showing(shown));
     }
 
     /** The members that time out come last, so the end of a long table has both greetings and failures. */

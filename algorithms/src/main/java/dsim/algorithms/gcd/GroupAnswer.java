@@ -14,6 +14,7 @@ import dsim.algorithms.gcd.GcdObservation.GcdUnreachable;
 import dsim.algorithms.gcd.GroupMessage.Coordinator;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -102,7 +103,7 @@ final class GroupAnswer implements ReportObserver {
     }
 
     private Answer outsiders() {
-        return Answer.of(unlisted.entrySet().stream()
+        return Emphasis.PROBLEM.of(unlisted.entrySet().stream()
                 .findFirst()
                 .map(first -> first.getKey().host()
                         + (unlisted.size() > 1 ? " and " + Numbers.counted(unlisted.size() - 1, "other") : "")
@@ -114,7 +115,8 @@ final class GroupAnswer implements ReportObserver {
         List<ProcessId> ranked = ranked();
         Table shown = strongest(ranked, SHOWN_MAX);
         return Answer.in(List.of(
-                        secondFormats(), Answer.of(leader().map(this::reason).orElse(""))))
+                        secondFormats(),
+                        Emphasis.CONCLUSION.of(leader().map(this::reason).orElse(""))))
                 .showing(shown);
     }
 
@@ -189,6 +191,6 @@ final class GroupAnswer implements ReportObserver {
         }
         boolean isOne = members.size() == 1;
         return (isOne ? name(members.get(0)) + " is" : members.size() + " members are") + " stronger, but "
-                + (members.stream().allMatch(this::isDown) ? "down" : "not leading") + ". Of the others, ";
+                + (members.stream().allMatch(this::isDown) ? "down" : "not leading") + "; of the others, ";
     }
 }

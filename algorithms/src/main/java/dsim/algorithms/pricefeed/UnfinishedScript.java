@@ -7,7 +7,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithms.pricefeed.FeedObservation.Published;
 import dsim.algorithms.pricefeed.FeedObservation.ScriptFinished;
 import dsim.check.ReportObserver;
-import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
@@ -39,7 +39,7 @@ final class UnfinishedScript implements ReportObserver {
         return run.groups().stream()
                 .filter(group -> group.nodes().stream().anyMatch(Sets.difference(begun, finished)::contains))
                 .flatMap(group -> group.config().script().stream())
-                .map(script -> Answer.of("The run is too short for the feed's whole script, which takes "
+                .map(script -> Emphasis.PROBLEM.of("The run is too short for the feed's whole script, which takes "
                         + Numbers.seconds(script.length().toNanos() / 1e9) + "."))
                 .collect(ImmutableList.toImmutableList());
     }

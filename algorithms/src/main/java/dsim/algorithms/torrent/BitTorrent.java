@@ -32,6 +32,7 @@ import dsim.algorithms.torrent.metrics.Downloads;
 import dsim.algorithms.torrent.metrics.LowerBound;
 import dsim.algorithms.torrent.metrics.NoPieceLost;
 import dsim.algorithms.torrent.metrics.RaceChart;
+import dsim.algorithms.torrent.metrics.Speedup;
 import dsim.algorithms.torrent.metrics.SwarmTheory;
 import dsim.algorithms.torrent.metrics.ThroughputTable;
 import dsim.algorithms.torrent.metrics.TransferAppearances;
@@ -218,6 +219,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         "swarm.seeding")
                 .narrator(DistributionNarration::new)
                 .report("race", run -> new RaceChart())
+                .reportOfAggregates("speedup", Speedup::new)
                 .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
     }
 

@@ -2,6 +2,7 @@ package dsim.algorithms.uppercase;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
@@ -10,23 +11,29 @@ import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Says when each of the first few clients has its answer, or why it gives up. */
+/** Says when the clients have their answers, or why they have none. Clients with the same outcome share a sentence. */
 final class ClientOutcomes implements ReportObserver {
 
     private static final int SENTENCES_MAX = 4;
     private static final int TEXT_MAX = 80;
 
     private final Deployment<ClientConfig> run;
-    private final Map<Address, Long> askedAtNanos = new HashMap<>();
-    private final List<String> sentences = new ArrayList<>();
+    private final Map<Address, Long> askedAtNanos = new LinkedHashMap<>();
+    private final Map<Outcome, Set<String>> clients = new LinkedHashMap<>();
+
+    private record Outcome(String transport, String words, boolean isAnswer) {}
 
     ClientOutcomes(Deployment<ClientConfig> run) {
         this.run = run;
@@ -40,24 +47,49 @@ final class ClientOutcomes implements ReportObserver {
             add(event, "has its answer", ": \"" + Ascii.truncate(answered.text().strip(), TEXT_MAX, "…") + "\"");
         } else if (event.subject() instanceof Failed failed) {
             add(event, "gives up", ": " + failed.reason());
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            add(event, "crashes", ", without an answer");
         }
     }
 
     private void add(TraceEvent event, String outcome, String detail) {
         Long since = askedAtNanos.remove(event.node());
         for (Deployment.NodeGroup<ClientConfig> group : run.groups()) {
-            if (since != null
-                    && sentences.size() < SENTENCES_MAX
-                    && group.nodes().contains(event.node())) {
-                sentences.add("Over " + group.config().transport() + ", "
-                        + event.node().host() + " " + outcome + " after "
-                        + Numbers.seconds((event.timeNanos() - since) / 1e9) + detail + ".");
+            if (since != null && group.nodes().contains(event.node())) {
+
+                String words = outcome + " after " + Numbers.seconds((event.timeNanos() - since) / 1e9) + detail;
+                Outcome shared =
+                        new Outcome(group.config().transport().toString(), words, event.subject() instanceof Answered);
+                clients.computeIfAbsent(shared, first -> new LinkedHashSet<>())
+                        .add(event.node().host());
             }
         }
     }
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(Answer.of(sentences.toArray(String[]::new)));
+        ImmutableList.Builder<Section> answers = ImmutableList.builder();
+        if (!askedAtNanos.isEmpty()) {
+            List<String> waiting =
+                    askedAtNanos.keySet().stream().map(Address::host).toList();
+            answers.add(Emphasis.PROBLEM.of("At the end, " + subject(waiting) + " is still waiting for its answer."));
+        }
+        clients.entrySet().stream()
+                .sorted(Comparator.comparing(alike -> alike.getKey().isAnswer))
+                .limit(SENTENCES_MAX)
+                .forEach(alike -> answers.add(answer(alike.getKey(), alike.getValue())));
+        return answers.build();
+    }
+
+    private static Answer answer(Outcome outcome, Set<String> names) {
+        String sentence = "Over " + outcome.transport + ", " + subject(names) + " " + outcome.words + ".";
+        return outcome.isAnswer ? Answer.of(sentence) : Emphasis.PROBLEM.of(sentence);
+    }
+
+    private static String subject(Collection<String> names) {
+        if (names.size() == 1) {
+            return Iterables.getOnlyElement(names);
+        }
+        return "each of " + (names.size() == 2 ? String.join(" and ", names) : Numbers.counted(names.size(), "client"));
     }
 }

@@ -7,6 +7,7 @@ import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.GraphDiagram;
 import dsim.document.Listing;
@@ -22,6 +23,7 @@ import dsim.document.Value;
 import dsim.reports.chart.Drawing;
 import dsim.reports.wording.Fold;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -164,7 +166,10 @@ public final class HtmlPrinter {
     }
 
     private void content(Document document) {
-        List<String> answer = Answer.in(document.sections()).sentences();
+        Answer whole = Answer.in(document.sections());
+        ImmutableList<String> details = Emphasis.DETAIL.in(whole);
+        List<String> answer = new ArrayList<>(whole.sentences());
+        answer.removeAll(details);
         element("h1", document.title());
         Headline.question(document)
                 .ifPresent(question -> html.append("<p class=\"answer\"><b>")
@@ -187,6 +192,9 @@ public final class HtmlPrinter {
                     .append("</p>\n");
         }
         sections(document.sections());
+        if (!details.isEmpty()) {
+            section(new Paragraphs("", "Further results", details));
+        }
         if (!document.next().isEmpty()) {
             element("h2", "Reproduce");
             element("pre", document.next().stream().map(Command::toString).collect(Collectors.joining("\n")));

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Hint;
@@ -95,9 +96,10 @@ public final class TextPrinter {
                 Iterables.transform(Iterables.filter(document.sections(), Hint.Closing.class), Hint.Closing::sections));
     }
 
-    /** The sentences that neither the evidence nor the closing shows. See {@link Answer#leadingWith}. */
+    /** The sentences that neither the evidence nor the closing shows, without the details. See {@link Answer#leadingWith}. */
     private static ImmutableList<String> sentencesBelowEvidence(Answer answer, Document document) {
         List<String> sentences = new ArrayList<>(answer.sentences());
+        sentences.removeAll(Emphasis.DETAIL.in(answer));
         for (Section section : Iterables.concat(answer.evidence(), closing(document))) {
             if (section instanceof Paragraphs shown) {
                 sentences.removeAll(shown.paragraphs());

@@ -282,6 +282,7 @@ final class RunCommand implements Callable<Integer> {
         return new RunReport(result)
                 .warnings(warnings)
                 .overrides(request.get().facts())
+                .edits(request.get().allEdits())
                 .charts(timeline);
     }
 

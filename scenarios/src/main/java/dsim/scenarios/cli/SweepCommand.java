@@ -306,7 +306,8 @@ final class SweepCommand implements Callable<Integer> {
                     changed.get().facts(plan.points().get(0).values()),
                     !vary.isEmpty() || changed.get().varies(),
                     this::again);
-            Document document = untested.addTo(report.document());
+            Document document = untested.addTo(
+                    report.edits(changed.get().request().allEdits()).document());
             print(document, result, path);
             Optional<String> unknown = result.unknownPart().filter(any -> result.isComplete());
             if (unknown.isPresent()) { // after the report, so that a slip does not cost the other results

@@ -2,6 +2,7 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.document.Command;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Value;
@@ -22,6 +23,9 @@ public record Changes(ImmutableMap<String, String> values) {
 
     /** The string that reports and records show for an edit that removes a value. */
     public static final String REMOVED = "removed";
+
+    /** The path under which {@code --until} appears, although it is no edit. */
+    private static final String END = "stop.at";
 
     /** The changes among the values that override a scenario file. */
     public static Changes in(List<Fact> overrides) {
@@ -57,6 +61,27 @@ public record Changes(ImmutableMap<String, String> values) {
     /** The fact that heads a report in place of the question; empty if nothing was changed, or if there is a new question. */
     public Optional<Fact> heading() {
         return outdates("question") ? Optional.of(new Fact("", "changed", toString())) : Optional.empty();
+    }
+
+    /** The {@link #heading()} with the options that the user has typed. It leaves out the edits that dsim has added. */
+    public Optional<Fact> heading(List<Edit> edits) {
+        ImmutableList.Builder<String> words = ImmutableList.builder();
+        edits.stream()
+                .filter(edit -> edit.author() == Edit.Author.USER)
+                .map(Edit::given)
+                .distinct()
+                .forEach(given -> words.addAll(given.words()));
+        String end = values.get(END);
+        if (end != null
+                && !end.equals(REMOVED)
+                && edits.stream()
+                        .noneMatch(
+                                edit -> edit.path().equals(END) && edit.text().equals(end))) {
+            words.add("--until", end);
+        }
+        Command typed = new Command(words.build());
+        return heading()
+                .map(fact -> typed.words().isEmpty() ? fact : new Fact(fact.key(), fact.label(), typed.toString()));
     }
 
     @Override

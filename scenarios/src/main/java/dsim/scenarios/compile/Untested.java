@@ -12,8 +12,10 @@ import dsim.actor.Address;
 import dsim.check.Trigger;
 import dsim.document.Answer;
 import dsim.document.Document;
+import dsim.document.Emphasis;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
+import dsim.document.Status;
 import dsim.document.Value;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
@@ -222,8 +224,11 @@ public record Untested(
                 ? report
                 : report.with(new Paragraphs(
                         "", "Skipped checks, which apply only to the unchanged scenario", checks.asList()));
-        return line.map(text ->
-                        listed.with(new Value.Fields(() -> fields).asSection()).with(Answer.of(text)))
+        // Checks that were set aside cast no doubt on a failure.
+        boolean isDetail = report.status() == Status.FAIL
+                && line.equals(of(new SetAside(checks)).sentence());
+        return line.map(text -> listed.with(new Value.Fields(() -> fields).asSection())
+                        .with(isDetail ? Emphasis.DETAIL.of(text) : Answer.of(text)))
                 .orElse(report);
     }
 }

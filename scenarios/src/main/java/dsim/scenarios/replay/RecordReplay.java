@@ -9,13 +9,16 @@ import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.SpaceTime;
 import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.hunt.Suspect;
+import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.stored.EditHistory;
 import dsim.scenarios.workspace.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +93,7 @@ public record RecordReplay(
 
     private RunReport report() {
         RunReport report = new RunReport(result()).charts(timeline);
+        edits().ifPresent(report::edits);
         Optional<Changes> changes = verification.run().stored().changes();
         return changes.map(Changes::asOverrides).map(report::overrides).orElseGet(report::unknownOverrides);
     }
@@ -99,5 +103,14 @@ public record RecordReplay(
         return Untested.of(run.reading())
                 .and(Untested.of(new SetAside(run.stored().setAside())))
                 .addTo(report.document());
+    }
+
+    /** Empty if the record has no readable edits. A replay does not need them, and shows the changed values instead. */
+    private Optional<List<Edit>> edits() {
+        try {
+            return verification.run().stored().history().map(EditHistory::edits);
+        } catch (BrokenRecordException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -3,6 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.fault.FaultKind;
 import dsim.network.DropReason;
@@ -66,10 +67,8 @@ final class LateAnswers implements TraceSink {
                     + Numbers.seconds(timeout.length().toNanos() / 1e9) + ", " + request.from
                     + " stops waiting, although "
                     + (travelling.equals(request) ? "its message to " : "the answer of ") + request.to
-                    + " is still on its way. "
-                    + timeout.path()
-                            .map(path -> "That timeout is " + path + ".")
-                            .orElse("That timeout comes from the algorithm.");
+                    + " is still on its way (that timeout "
+                    + timeout.path().map(path -> "is " + path).orElse("comes from the algorithm") + ").";
         }
     }
 
@@ -86,6 +85,8 @@ final class LateAnswers implements TraceSink {
 
     /** The number of cuts in force. TCP holds messages back during a cut, which is not the fault of a timeout. */
     private int cuts;
+
+    private long lastCutEndNanos = -1;
 
     private long examinations;
 
@@ -130,7 +131,12 @@ final class LateAnswers implements TraceSink {
                                 && peer.host().equals(expiry.request().to))
                         .forEach(expiries::add);
             case FAULT -> cuts += CUTTING.contains(event.faultKind()) ? 1 : 0;
-            case FAULT_END -> cuts -= CUTTING.contains(event.faultKind()) ? 1 : 0;
+            case FAULT_END -> {
+                if (CUTTING.contains(event.faultKind())) {
+                    cuts--;
+                    lastCutEndNanos = event.timeNanos();
+                }
+            }
             default -> {}
         }
     }
@@ -176,6 +182,8 @@ final class LateAnswers implements TraceSink {
         if (wait == null) {
             onConnected(waitsOf(node));
             return;
+        } else if (wait.sinceNanos() <= lastCutEndNanos) {
+            return;
         }
         examinations += wait.requests().size();
         long nanos = event.timeNanos() - wait.sinceNanos();
@@ -213,7 +221,7 @@ final class LateAnswers implements TraceSink {
     /** A sentence about the first such expiry of each timeout. */
     Answer answer() {
         Set<Timeout> named = new HashSet<>();
-        return Answer.of(expiries.stream()
+        return Emphasis.PROBLEM.of(expiries.stream()
                 .filter(expiry -> !expiry.travelling().isLost && named.add(expiry.timeout()))
                 .limit(NAMED_MAX)
                 .map(Expiry::sentence)

@@ -35,6 +35,7 @@ import dsim.fault.FaultSchedule;
 import dsim.network.DropReason;
 import dsim.random.Seed;
 import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Programs;
@@ -80,6 +81,7 @@ public final class RunReport {
     private Optional<String> unreachable = Optional.empty();
     private Optional<Long> wallMillis = Optional.empty();
     private ImmutableList<Fact> overrides = ImmutableList.of();
+    private Optional<List<Edit>> edits = Optional.empty();
     private ImmutableList<Section> charts = ImmutableList.of();
     private ImmutableList<Section> sections = ImmutableList.of();
     private Optional<SpaceTime> diagram = Optional.empty();
@@ -130,6 +132,12 @@ public final class RunReport {
     /** Adds the values that override the scenario file, such as {@code 30%} for {@code network.loss}. */
     public RunReport overrides(ImmutableList<Fact> values) {
         overrides = values;
+        return this;
+    }
+
+    /** Adds the edits behind the overrides, so that the report shows them as the user has typed them. Internal: may change in any release. */
+    public RunReport edits(List<Edit> all) {
+        edits = Optional.of(all);
         return this;
     }
 
@@ -247,12 +255,14 @@ public final class RunReport {
         if (unreachable.isPresent()) {
             return hasEarlierResult() ? Answer.in(sections) : Answer.of();
         }
+        boolean showsQuestion = !scenario.question().isEmpty()
+                && Changes.in(overrides).heading().isEmpty();
+        RunAnswer ofRun = new RunAnswer(result, world != World.SIMULATED, showsQuestion);
         Answer ofCommand = Answer.in(sections);
         if (world != World.SIMULATED && !ofCommand.sentences().isEmpty()) {
-            return new RunAnswer(result, world != World.SIMULATED).only(ofCommand);
+            return ofRun.only(ofCommand);
         }
-        Answer answer = new RunAnswer(result, world != World.SIMULATED)
-                .with(Answer.in(Iterables.concat(result.sections(), sections)));
+        Answer answer = ofRun.with(Answer.in(Iterables.concat(result.sections(), sections)));
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
@@ -367,7 +377,8 @@ public final class RunReport {
         }
         header.add(new Fact("scenario", "", scenario.name()));
         header.add(new Fact("seed", "", seed(scenario.seed())));
-        Changes.in(overrides).heading().ifPresent(header::add);
+        Changes changes = Changes.in(overrides);
+        edits.map(changes::heading).orElseGet(changes::heading).ifPresent(header::add);
         if (!scenario.question().isEmpty()) {
             String label = world == World.SIMULATED ? "question" : "question if simulated";
             header.add(prose("question", label, scenario.question()));

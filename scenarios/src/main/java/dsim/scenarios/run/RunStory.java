@@ -3,8 +3,10 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 import dsim.actor.Address;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.fault.FaultReport;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ final class RunStory {
     private final RunResult result;
     private final FaultText text;
     private final Map<Long, String> faults = new TreeMap<>();
+    private final Set<Long> plannedNanos = new HashSet<>();
 
     /** A state of a role, from one change to the next. */
     private record Period(RoleChange change, long nanos, boolean isListed) {
@@ -53,17 +56,34 @@ final class RunStory {
     RunStory(RunResult result) {
         this.result = result;
         this.text = new FaultText(result.scenario());
-        for (FaultReport.Line line : result.ledger().lines()) {
-            boolean isOfOneMessage = line.entry().fault().singleMessage().isPresent();
-            if (line.isIdle()
-                    && line.entry().when().isPresent()
-                    && line.armedAtNanos().isEmpty()) {
-                faults.merge(line.entry().at().toNanos(), text.of(line), RunStory::both);
-            } else if (line.affected() > 0 || line.isIdle()) {
-                (isOfOneMessage && !line.isIdle() ? line.firedAtNanos() : line.armedAtNanos())
-                        .ifPresent(nanos -> faults.merge(nanos, text.of(line), RunStory::both));
+        List<FaultReport.Line> lines = result.ledger().lines();
+        int firstDrawn = lines.size();
+        for (Hint.DrawnFaults drawn : Iterables.filter(result.sections(), Hint.DrawnFaults.class)) {
+            firstDrawn = drawn.first();
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            FaultReport.Line line = lines.get(i);
+            boolean isPlanned = i < firstDrawn && !line.entry().isRandom();
+            OptionalLong nanos = timeOf(line);
+            if (nanos.isPresent() && (isPlanned || line.affected() > 0 || line.isIdle())) {
+                faults.merge(
+                        nanos.getAsLong(), line.affected() > 0 ? text.inStory(line) : text.of(line), RunStory::both);
+                if (isPlanned) {
+                    plannedNanos.add(nanos.getAsLong());
+                }
             }
         }
+    }
+
+    /** When the story tells of a fault; empty if the run has ended before. */
+    private static OptionalLong timeOf(FaultReport.Line line) {
+        if (line.isIdle()
+                && line.entry().when().isPresent()
+                && line.armedAtNanos().isEmpty()) {
+            return OptionalLong.of(line.entry().at().toNanos());
+        }
+        boolean hasHitOneMessage = line.entry().fault().singleMessage().isPresent() && line.affected() > 0;
+        return hasHitOneMessage ? line.firedAtNanos() : line.armedAtNanos();
     }
 
     /** A phrase for each instant at which something happened, by its time in nanoseconds. */
@@ -108,9 +128,8 @@ final class RunStory {
         return ImmutableSortedMap.copyOf(changes);
     }
 
-    /** The time of the first fault. */
-    OptionalLong firstFaultNanos() {
-        return faults.keySet().stream().mapToLong(Long::longValue).min();
+    boolean hasPlannedFaultAt(long nanos) {
+        return plannedNanos.contains(nanos);
     }
 
     /** For each role, sentences on the times in which it has no holder or several, since it first had one. */
@@ -220,8 +239,10 @@ final class RunStory {
         return (isSingular ? "is " : "are ") + role;
     }
 
-    /** An instant with as many digits as the length of the run calls for, such as {@code 8.6 s}. */
+    /** An instant with as many digits as the length of the run and its planned faults call for, such as {@code 8.6 s}. */
     String time(long nanos) {
-        return Numbers.grouped(nanos / 1e9, result.virtualNanos() < 20 * SECOND_NANOS ? 3 : 1) + "\u00a0s";
+        boolean needsMillis = result.virtualNanos() < 20 * SECOND_NANOS
+                || plannedNanos.stream().anyMatch(planned -> planned % (SECOND_NANOS / 10) != 0);
+        return Numbers.grouped(nanos / 1e9, needsMillis ? 3 : 1) + "\u00a0s";
     }
 }

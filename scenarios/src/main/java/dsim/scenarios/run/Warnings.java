@@ -21,20 +21,7 @@ final class Warnings {
         if (scenario.claims().isEmpty()) {
             warnings.add("the scenario has no checks, so every run passes");
         }
-        warnings.addAll(untested(verdicts));
-        for (MetricDefinition measure : scenario.measures()) {
-            Measured measured = metrics.get(measure.name());
-            if (measured != null && measured.value().isEmpty() && measure.metric() instanceof MetricPart part) {
-                Measured whole = metrics.get(part.whole().name());
-                warnings.add(part.absenceAmong(
-                        whole == null ? List.of() : whole.parts().keySet().asList()));
-            } else if (measured != null && measured.samples() == 0) {
-                warnings.add("'" + measure.name() + "' has no samples"
-                        + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
-                                ? ": programs need a watch rule with 'link' for it"
-                                : ""));
-            }
-        }
+        warnings.addAll(untested(verdicts)).addAll(unmeasured(scenario, metrics));
         for (Group group : scenario.groups()) {
             if (scenario.hasPrograms() && group.program().transport().carriesSender()) {
                 warnings.add("group " + group.name() + " uses dsim's own wire format; 'explain " + group.algorithm()
@@ -49,5 +36,23 @@ final class Warnings {
                 .filter(Verdict::isVacuous)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + verdict.explanation())
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    static ImmutableList<String> unmeasured(Scenario scenario, ImmutableSortedMap<String, Measured> metrics) {
+        ImmutableList.Builder<String> warnings = ImmutableList.builder();
+        for (MetricDefinition measure : scenario.measures()) {
+            Measured measured = metrics.get(measure.name());
+            if (measured != null && measured.value().isEmpty() && measure.metric() instanceof MetricPart part) {
+                Measured whole = metrics.get(part.whole().name());
+                warnings.add(part.absenceAmong(
+                        whole == null ? List.of() : whole.parts().keySet().asList()));
+            } else if (measured != null && measured.samples() == 0) {
+                warnings.add("'" + measure.name() + "' has no samples"
+                        + (ProgramOverlay.METRICS.contains(measure) && !ProgramOverlay.isIn(scenario)
+                                ? ": programs need a watch rule with 'link' for it"
+                                : ""));
+            }
+        }
+        return warnings.build();
     }
 }

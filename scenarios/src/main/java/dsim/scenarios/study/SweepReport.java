@@ -26,6 +26,7 @@ import dsim.reports.stats.Interval;
 import dsim.reports.stats.MeanInterval;
 import dsim.reports.stats.Summary;
 import dsim.scenarios.compile.Changes;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.IgnoredSettings;
@@ -62,6 +63,7 @@ public final class SweepReport {
     private final SweepResult result;
     private final Scenario scenario;
     private final ImmutableList<Fact> overrides;
+    private Optional<List<Edit>> edits = Optional.empty();
     private final BiFunction<String, List<String>, Command> command;
     private final ImmutableMap<String, String> units;
     private final boolean isVariedByOption;
@@ -168,6 +170,12 @@ public final class SweepReport {
                 .filter(i ->
                         result.isControl(i) && points.get(i).outcomes().verdict(result.demandAt(i)) == Status.VACUOUS)
                 .forEach(i -> idleControls.add(points.get(i).point().values()));
+    }
+
+    /** Adds the edits behind the overrides, so that the report shows them as the user has typed them. Internal: may change in any release. */
+    public SweepReport edits(List<Edit> all) {
+        edits = Optional.of(all);
+        return this;
     }
 
     /**
@@ -373,7 +381,8 @@ public final class SweepReport {
     private Facts header() {
         ImmutableList.Builder<Fact> facts = ImmutableList.builder();
         facts.add(new Fact("scenario", "", scenario.name()));
-        Changes.in(overrides).heading().ifPresent(facts::add);
+        Changes changes = Changes.in(overrides);
+        edits.map(changes::heading).orElseGet(changes::heading).ifPresent(facts::add);
         facts.add(new Fact("complete", "", result.isComplete()));
         facts.add(new Fact("seeds", "", result.plan().seeds().toString()));
         facts.add(new Fact("runs", "", result.count()));

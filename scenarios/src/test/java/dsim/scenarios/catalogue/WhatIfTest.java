@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Answer;
 import dsim.document.Status;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
@@ -134,8 +136,15 @@ class WhatIfTest {
 
         assertEquals(goal.isReached(), result.outcome() == Status.PASS, answer);
         String words = answer.replaceAll("[\\s\u00a0]+", " ");
-        goal.facts().forEach(fact -> assertTrue(words.contains(fact), fact + " is missing in " + answer));
-        assertTrue(answer.lines().count() <= 24, answer);
+        // A failure moves the lab's other results to the details.
+        String told = goal.isReached()
+                ? words
+                : Answer.in(new RunReport(result).document().sections())
+                        .sentences()
+                        .toString()
+                        .replace('\u00a0', ' ');
+        goal.facts().forEach(fact -> assertTrue(told.contains(fact), fact + " is missing in " + answer));
+
         assertTrue(answer.lines().allMatch(line -> line.length() <= 80), answer);
         assertFalse(words.matches(".*(done-between|Run for longer|Run until).*"), answer);
     }

@@ -76,7 +76,7 @@ public final class BitcoinNarration {
             .on(
                     SubmissionFailed.class,
                     (client, failed) -> client + " could not submit " + failed.offer() + " to "
-                            + failed.peer().name() + ": " + printable(failed.sentence()))
+                            + failed.peer().name() + ": " + printable(failed.seen()))
             .on(
                     BlockAccepted.class,
                     (node, accepted) -> node + " accepts block " + accepted.height() + ", "
@@ -148,8 +148,8 @@ public final class BitcoinNarration {
                                 end.isEmpty() ? " and stays connected" : " and disconnects" + end))
                         .orElseThrow();
             case DISCONNECTED -> peer + " disconnects" + end + " without a message";
-            case NOT_WANTED -> peer + " does not request it: the hash is known";
-            case SILENCE -> peer + " does not react and stays connected" + retrieval(reacted);
+            case NOT_WANTED -> "no request for it comes from " + peer;
+            case SILENCE -> "no reaction comes from " + peer + retrieval(reacted);
             case KEPT -> peer + " stores it, but does not announce it";
             case ACCEPTED -> peer + " accepts it and announces it to its peers";
         };

@@ -3,6 +3,7 @@ package dsim.algorithms.bitcoin.metrics;
 import com.google.common.collect.ImmutableList;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
@@ -17,7 +18,9 @@ public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(Answer.of(tampering(), agreement()));
+        // The client's answer already tells the verdict of a single node.
+        boolean isTold = spread.nodes() < 2 && spread.everTampered().isEmpty();
+        return ImmutableList.of(isTold ? Emphasis.DETAIL.of(tampering()) : Answer.of(tampering(), agreement()));
     }
 
     private String tampering() {

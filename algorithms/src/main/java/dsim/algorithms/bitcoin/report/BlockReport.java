@@ -34,6 +34,7 @@ import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.document.Listing;
@@ -234,16 +235,13 @@ final class BlockReport {
         boolean hasTable = options.all();
         String transactions =
                 reactions.count() > FEW_VERDICTS ? BlockAnswer.total(block) : BlockAnswer.transactionsInWords(block);
-        Answer sentences = Answer.of(
-                BlockAnswer.origin(network()),
-                hasTable ? "" : transactions,
-                BlockAnswer.worthless(output(block, change), context).isEmpty()
-                        ? redirection(change) + "."
-                        : "The change moves " + place(change) + ", a reward halved to 0 BTC.",
-                reactions.isConclusive() ? "" : ownVerdict(it));
-        Answer answer = hasTable
-                ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions()))
-                : Answer.of(String.join(" ", sentences.sentences()));
+        String moved = BlockAnswer.worthless(output(block, change), context).isEmpty()
+                ? redirection(change) + "."
+                : "The change moves " + place(change) + ", a reward halved to 0 BTC.";
+        Answer sentences = Answer.in(List.of(
+                Emphasis.CONCLUSION.of(reactions.isConclusive() ? reactions.rejection() : ownVerdict(it)),
+                Answer.of(BlockAnswer.origin(network()), hasTable ? "" : transactions, moved)));
+        Answer answer = hasTable ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions())) : sentences;
         Answer ofBlock = answer.showing(BlockAnswer.withoutTitle(beforeAndAfter(it, Optional.empty())));
         return reactions.areLostInCrash() ? ofBlock : ofBlock.showing(BlockAnswer.withoutTitle(reactions.brief()));
     }

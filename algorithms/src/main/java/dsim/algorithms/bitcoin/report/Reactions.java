@@ -39,7 +39,9 @@ final class Reactions implements TraceSink {
     /** Bitcoin Core sends no reason, but a node of the same run reports it, as Core does in its log. */
     private Optional<BlockRejected> logged = Optional.empty();
 
-    private boolean isLastRejected;
+    /** Why the peer has rejected the last tampered version that it has judged, as a sentence. */
+    private Optional<String> lastRejection = Optional.empty();
+
     private boolean isAnyAccepted;
 
     @Override
@@ -65,7 +67,7 @@ final class Reactions implements TraceSink {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    failed.sentence()));
+                    failed.seen()));
         }
     }
 
@@ -79,7 +81,7 @@ final class Reactions implements TraceSink {
                 && !reacted.wasAnnounced()
                 && crashedDuringSubmission.contains(reacted.peer().host());
         if (!isLostInCrash && submission.filter(Submitting::isTampered).isPresent()) {
-            isLastRejected = reason.isPresent();
+            lastRejection = reason.map(why -> reacted.peer().name() + " rejects the tampered block: " + why + ".");
             isAnyAccepted |= reacted.wasAnnounced();
         }
         rows.add(new Row(
@@ -106,7 +108,12 @@ final class Reactions implements TraceSink {
 
     /** Whether the peer has accepted a tampered version, or has given a reason against the last tampered version. */
     boolean isConclusive() {
-        return isAnyAccepted || isLastRejected;
+        return isAnyAccepted || lastRejection.isPresent();
+    }
+
+    /** The sentence about the last rejection; empty if there is none, or if the peer has accepted a tampered version. */
+    String rejection() {
+        return isAnyAccepted ? "" : lastRejection.orElse("");
     }
 
     private boolean hasPeerCrashed() {
@@ -131,11 +138,10 @@ final class Reactions implements TraceSink {
                 .build();
     }
 
-    /** The client only guesses why it could not submit a version. After a crash of the peer, that guess would mislead. */
     private String verdict(Row row) {
         return row.reason
                 .map(reason -> "rejected: " + reason)
-                .orElse(row.hash.isEmpty() && hasPeerCrashed() ? "not submitted" : row.details);
+                .orElse(row.hash.isEmpty() ? "not submitted: " + row.details : row.details);
     }
 
     Table table() {

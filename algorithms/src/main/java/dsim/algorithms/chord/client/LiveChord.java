@@ -130,7 +130,7 @@ public final class LiveChord implements AdvisingObserver {
                                             .collect(Collectors.joining(" or "))
                                     + ".");
         }
-        return answer.map(one -> request(one).answer(/* linesMax= */ 2).showing(value(one.answer())))
+        return answer.map(one -> request(one).answer().showing(value(one.answer())))
                 .orElseGet(Answer::of);
     }
 

@@ -7,25 +7,21 @@ import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Table;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The puts, gets and other requests of clients, each with the owner of its key and the path to that owner. */
 public final class RequestTable {
 
     private static final int ROWS_MAX = 1000;
-    private static final int EXAMPLES_MIN = 2;
-
-    /** The characters that a line of 80 leaves for a key, a result, an owner and a path. */
-    private static final int WIDTH = 63;
+    private static final int EXAMPLES_MAX = 2;
 
     private static final int TEXT_MAX = 30;
 
@@ -35,6 +31,8 @@ public final class RequestTable {
     private final List<Row> rows = new ArrayList<>();
     private long count;
     private long failed;
+    private long reads;
+    private long readsWithValue;
 
     /** Creates an empty table, in which a function names the members. */
     public RequestTable(Function<Peer, String> names) {
@@ -50,6 +48,10 @@ public final class RequestTable {
     public void add(String firstNode, Optional<BigInteger> id, Answered request) {
         count++;
         failed += request.answer().isOk() ? 0 : 1;
+        if (isRead(request)) {
+            reads++;
+            readsWithValue += request.answer().value().isPresent() ? 1 : 0;
+        }
         if (rows.size() < ROWS_MAX) {
             rows.add(new Row(count, firstNode, id, request));
         }
@@ -68,52 +70,59 @@ public final class RequestTable {
         return table(count > ROWS_MAX ? "The first " + Numbers.counted(ROWS_MAX, "request") : "Requests", rows);
     }
 
-    /**
-     * Shows as many requests as fit into some lines, and counts them if some are left out. The first request of each kind and its first
-     * failure are the last to be left out.
-     */
-    public Answer answer(int linesMax) {
-        if (count <= EXAMPLES_MIN || lines(rows) <= linesMax) {
-            return Answer.of(count == 1 ? ownerInWords(rows.get(0)) : "").showing(table("", rows));
-        }
-        Set<String> kinds = new HashSet<>();
-        List<Row> firsts = rows.stream()
-                .filter(row ->
-                        kinds.add(row.request.request() + row.request.answer().isOk()))
+    /** Sums up the requests, and shows examples: failures first, and then reads, because a read also shows what was stored. */
+    public Answer answer() {
+        List<Row> examples = examples();
+        String summary = count == 1 && failed == 0 ? ownerInWords(rows.get(0)) : countsInWords();
+        return Emphasis.CONCLUSION.of(summary).showing(table("", examples));
+    }
+
+    private List<Row> examples() {
+        return rows.stream()
+                .sorted(Comparator.comparing((Row row) -> row.request.answer().isOk())
+                        .thenComparing(row -> !isRead(row.request)))
+                .limit(EXAMPLES_MAX)
+                .sorted(Comparator.comparingLong(Row::number))
                 .toList();
-        List<Row> ranked =
-                Stream.concat(firsts.stream(), rows.stream()).distinct().toList();
-        int shown = EXAMPLES_MIN;
-        while (lines(ranked.subList(0, shown + 1)) < linesMax) {
-            shown++;
+    }
+
+    private static boolean isRead(Answered request) {
+        return request.request().equals("get");
+    }
+
+    private String countsInWords() {
+        if (count == 0) {
+            return "";
         }
-        return Answer.of("In all, the ring answers " + Numbers.counted(count, "request")
-                        + (failed == 0 ? "." : ", " + Numbers.grouped(failed) + " of them with a failure."))
-                .showing(table(
-                        "",
-                        rows.stream().filter(ranked.subList(0, shown)::contains).toList()));
+        String requests = "ring answers " + Numbers.counted(count, "request")
+                + (failed == 0 ? "." : ", " + Numbers.grouped(failed) + " of them with a failure.");
+        if (reads == 0) {
+            return "The " + requests;
+        }
+        return (readsWithValue == reads
+                        ? "Every read finds a value"
+                        : "A value is found by " + Numbers.grouped(readsWithValue) + " of "
+                                + Numbers.counted(reads, "read"))
+                + "; in all, the " + requests;
     }
 
-    /** A path that does not fit beside its request takes a second line. */
-    private long lines(List<Row> shown) {
-        int room = WIDTH
-                - width(shown, "key", RequestTable::key)
-                - width(shown, "result", row -> result(row.request))
-                - width(shown, "owner", row -> owner(row.request).orElse(""));
-        return shown.size()
-                + shown.stream().filter(row -> path(row).length() > room).count();
-    }
-
-    private static int width(List<Row> shown, String heading, Function<Row, String> cell) {
-        return shown.stream().map(cell).mapToInt(String::length).reduce(heading.length(), Math::max);
+    /** Names the owner at the end of the run, if an example shows a former owner of its key. Else the sentence is empty. */
+    String newOwner(Function<String, Optional<Peer>> ownerOfKey) {
+        for (Row row : examples()) {
+            Optional<String> now = ownerOfKey.apply(row.request.key()).map(names);
+            boolean isOfValue = isRead(row.request) || row.request.request().equals("put");
+            if (isOfValue && now.isPresent() && owner(row.request).isPresent() && !now.equals(owner(row.request))) {
+                return "At the end, " + key(row) + " belongs to " + now.get() + " instead.";
+            }
+        }
+        return "";
     }
 
     private String ownerInWords(Row row) {
         int hops = row.request.answer().path().size();
         return owner(row.request)
-                .map(owner ->
-                        "The key belongs to " + owner + ", which the lookup found after " + Numbers.counted(hops, "hop")
-                                + (hops == 0 ? "." : ", not counting the last hop to the owner."))
+                .map(owner -> "The lookup finds the owner " + owner + " after " + Numbers.counted(hops, "hop")
+                        + (hops == 0 ? "." : ", not counting the last hop to the owner."))
                 .orElse("");
     }
 

@@ -11,6 +11,7 @@ import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
@@ -44,9 +45,6 @@ public final class RingReport implements ReportObserver {
     /** Successors in a table. */
     private static final int SUCCESSORS = 4;
 
-    /** The lines that one screen leaves for requests, fingers and crashes. */
-    private static final int LINES = 11;
-
     private final BigDecimal circle;
     private final RingView ring = new RingView();
 
@@ -62,7 +60,6 @@ public final class RingReport implements ReportObserver {
     private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
 
     private final LastJoin lastJoin;
-    private int crashes;
 
     /** The running nodes that have tried to join in vain, each with its reason. */
     private final Map<Address, String> outside = new LinkedHashMap<>();
@@ -92,7 +89,7 @@ public final class RingReport implements ReportObserver {
         } else if (event.subject() instanceof Answered request) {
             onAnswered(event.node(), request);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
-            crashes++;
+
             outside.remove(event.node());
         }
     }
@@ -138,13 +135,16 @@ public final class RingReport implements ReportObserver {
         Answer summary = Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords());
         String join = config.begin() == ChordConfig.Beginning.EMPTY ? lastJoin.inWords(this::nameWithId) : "";
         String collisions = requests.isEmpty() ? "" : config.format().collisionWarning(requests.keys());
-        // Crashes add a timeline, an empty line, and often a sentence about refused requests.
-        int room = LINES - fingerTable.rows().size() - (crashes == 0 ? 0 : crashes + 2) - (join.isEmpty() ? 0 : 2);
+
         sections.add(
                 requests.table(),
                 fingerTable,
-                requests.answer(room),
-                Answer.of(outside.isEmpty() ? join : outsiders(), state(), collisions));
+                requests.answer(),
+                Emphasis.CONCLUSION.of(
+                        isWhollyObserved() ? requests.newOwner(key -> ring.owner(config.idOf(key))) : ""),
+                Emphasis.PROBLEM.of(outside.isEmpty() ? "" : outsiders(), collisions),
+                requests.isEmpty() ? Answer.of(join) : Emphasis.DETAIL.of(join),
+                Answer.of(state()));
         if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
             return sections.add(summary).build();
         }
@@ -161,10 +161,7 @@ public final class RingReport implements ReportObserver {
 
     /** Judges the lookups and the ring. Of a live ring with members in other processes, only the neighbours are known. */
     private String state() {
-        boolean isComplete = ring.members().stream()
-                .flatMap(member -> member.successors().stream())
-                .allMatch(ring::isObserved);
-        return isComplete
+        return isWhollyObserved()
                 ? (statistics.failuresInWords() + " At the end, "
                                 + RingCheck.oneRing(ring, this::name)
                                         .orElse(
@@ -176,6 +173,12 @@ public final class RingReport implements ReportObserver {
                 : "At the end, "
                         + ChordNarration.linked(
                                 "the node", ring.members().iterator().next()) + ".";
+    }
+
+    private boolean isWhollyObserved() {
+        return ring.members().stream()
+                .flatMap(member -> member.successors().stream())
+                .allMatch(ring::isObserved);
     }
 
     private String way(LookedUp longest) {

@@ -2,10 +2,12 @@ package dsim.algorithms.gossip.metrics;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.Liveness;
@@ -20,6 +22,7 @@ import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +42,7 @@ public final class DeathReports implements ReportObserver {
             TraceEvent.Kind.SEND,
             TraceEvent.Kind.DELIVER);
     private static final int ROWS_MAX = 1000;
-    private static final int REPORTS_TOLD = 2;
+    private static final int DEATHS_TOLD = 4;
     private static final int NAMES_MAX = 4;
 
     /**
@@ -57,6 +60,10 @@ public final class DeathReports implements ReportObserver {
     private final List<Report> reports = new ArrayList<>();
     private final List<Removal> removals = new ArrayList<>();
     private final Set<PeerId> dead = new LinkedHashSet<>();
+    private final Set<String> crashed = new HashSet<>();
+
+    /** The peers that have joined since their last crash. */
+    private final Set<String> rejoined = new HashSet<>();
 
     /** The latest report of each peer, to which its next messages to the seeds belong. */
     private final Map<String, Report> latest = new HashMap<>();
@@ -98,7 +105,11 @@ public final class DeathReports implements ReportObserver {
                             .ifPresent(report -> report.seeds.add(event.peer().host()));
                 }
             }
-            case CRASH -> lists.remove(event.node().host());
+            case CRASH -> {
+                lists.remove(event.node().host());
+                rejoined.remove(event.node().host());
+                crashed.add(event.node().host());
+            }
             case OBSERVATION -> onObservation(event);
             default -> {}
         }
@@ -115,6 +126,9 @@ public final class DeathReports implements ReportObserver {
 
         if (event.subject() instanceof Registered registered) {
             listOf(event.node()).put(registered.peer().address(), registered.peer());
+        } else if (event.subject() instanceof Joined
+                && crashed.contains(event.node().host())) {
+            rejoined.add(event.node().host());
         } else if (event.subject() instanceof DeclaredDead death) {
             Report report = new Report(
                     event.timeNanos(),
@@ -137,10 +151,10 @@ public final class DeathReports implements ReportObserver {
         return lists.computeIfAbsent(seed.host(), first -> new HashMap<>());
     }
 
-    /** The first dead peer is the example of the answer, so all of its rows are kept. */
+    /** The answer tells of the first dead peers, so all of their rows are kept. */
     private <R> void add(List<R> rows, R row, PeerId peer) {
         dead.add(peer);
-        if (rows.size() < ROWS_MAX || peer.equals(dead.iterator().next())) {
+        if (rows.size() < ROWS_MAX || Iterables.contains(Iterables.limit(dead, DEATHS_TOLD), peer)) {
             rows.add(row);
         }
     }
@@ -176,61 +190,52 @@ public final class DeathReports implements ReportObserver {
                 answer());
     }
 
-    /** The story of the first dead peer, and the number of all dead peers. */
+    /** A sentence for each dead peer. Of many dead peers, only the first is told, and the others are counted. */
     public Answer answer() {
-        if (dead.isEmpty()) {
-            return Answer.of();
-        }
-        PeerId first = dead.iterator().next();
-        List<Report> own =
-                reports.stream().filter(report -> report.dead.equals(first)).toList();
+        boolean areMany = dead.size() > DEATHS_TOLD;
         List<String> sentences = new ArrayList<>();
-        long others = dead.stream().map(PeerId::address).distinct().count() - 1;
-        own.stream().limit(others == 0 ? REPORTS_TOLD : 1).map(this::inWords).forEach(sentences::add);
-        if (others > 0) {
-            if (removals.stream().anyMatch(removal -> removal.dead.equals(first))) {
-                sentences.add(removalOf(first));
-            }
-            sentences.add("In all, " + Numbers.counted(others + 1, "peer") + " are reported dead.");
-            return Answer.of(String.join(" ", sentences));
+        dead.stream().limit(areMany ? 1 : DEATHS_TOLD).map(this::story).forEach(sentences::add);
+        if (areMany) {
+            long peers = dead.stream().map(PeerId::address).distinct().count();
+            sentences.add(
+                    "In all, " + Numbers.counted(peers, "peer") + (peers == 1 ? " is" : " are") + " reported dead.");
         }
-        List<String> later = own.stream()
-                .skip(sentences.size())
-                .map(Report::reporter)
-                .distinct()
-                .toList();
-        if (!later.isEmpty()) {
-            sentences.add("It is also reported by " + listed(later) + ".");
+        Set<String> unnoticed = new TreeSet<>(rejoined);
+        dead.forEach(peer -> unnoticed.remove(peer.address().host()));
+        if (!unnoticed.isEmpty()) {
+            sentences.add("Nobody reports " + listed(ImmutableList.copyOf(unnoticed))
+                    + " dead, before or after the restart.");
         }
-        sentences.add((removalOf(first) + " " + remainingEntries(first, own)).strip());
-
         return Answer.of(sentences.toArray(String[]::new));
     }
 
-    private String inWords(Report report) {
-        String peer = report.dead.address().name();
-        return "At " + time(report.atNanos) + ", " + report.reporter
-                + (report.misses == 0
-                        ? " learns that " + peer + " has restarted"
-                        : " has missed " + replies(report.misses) + " from " + peer)
-                + (report.seeds.isEmpty()
-                        ? ", and declares it dead."
-                        : ", and reports it dead to " + listed(ImmutableList.copyOf(report.seeds)) + ".");
+    private String story(PeerId peer) {
+        List<Report> about =
+                reports.stream().filter(report -> report.dead.equals(peer)).toList();
+        List<Removal> removed =
+                removals.stream().filter(removal -> removal.dead.equals(peer)).toList();
+        String reporters = about.isEmpty() ? removed.get(0).reporter.orElse("a peer") : reporters(about);
+        // The lists of seeds in other programs cannot be seen.
+        boolean areSeedsKnown = !lists.isEmpty() || !removed.isEmpty();
+        return peer.address().name() + " is reported dead by " + reporters
+                + (areSeedsKnown ? "; " + removal(removed) + remainingEntries(peer, about) : "") + ".";
     }
 
-    /** Empty if the seeds run in other programs, where their lists cannot be seen. */
-    private String removalOf(PeerId peer) {
-        List<Removal> own =
-                removals.stream().filter(removal -> removal.dead.equals(peer)).toList();
-        String name = peer.address().name();
-        if (own.isEmpty()) {
-            return lists.isEmpty() ? "" : "No seed removes " + name + ".";
-        }
-        List<String> seeds = own.stream().map(Removal::seed).distinct().toList();
-        return listed(seeds)
-                + (seeds.size() == 1 ? " removes " : " remove ")
-                + name
-                + (reports.isEmpty() ? ", which " + own.get(0).reporter.orElse("a peer") + " reported dead." : ".");
+    private static String reporters(List<Report> about) {
+        Report first = about.get(0);
+        List<String> names = about.stream().map(Report::reporter).distinct().toList();
+        return listed(names)
+                + (names.size() > 1 ? ", first at " : " at ")
+                + time(first.atNanos)
+                + (first.misses == 0
+                        ? ", when its restart is noticed"
+                        : ", after " + first.misses + (first.misses == 1 ? " missed reply" : " missed replies"));
+    }
+
+    private static String removal(List<Removal> removed) {
+        List<String> seeds =
+                removed.stream().map(Removal::seed).distinct().sorted().toList();
+        return (seeds.isEmpty() ? "no seed" : listed(seeds)) + (seeds.size() > 1 ? " remove it" : " removes it");
     }
 
     /** A peer registers with only some seeds, and its neighbours report to their own seeds. So a seed may never learn of its death. */
@@ -238,18 +243,20 @@ public final class DeathReports implements ReportObserver {
         List<String> seeds = ImmutableList.copyOf(Maps.filterValues(lists, list -> list.containsKey(peer.address()))
                 .keySet());
         if (seeds.isEmpty()) {
-            return lists.size() > 1 ? "No seed lists it at the end." : "";
+            return lists.size() > 1 ? ", and no running seed lists it at the end" : "";
         }
-        boolean isBack = lists.values().stream()
-                .anyMatch(list -> !list.getOrDefault(peer.address(), peer).equals(peer));
+        boolean isBack = rejoined.contains(peer.address().host())
+                || lists.values().stream()
+                        .anyMatch(
+                                list -> !list.getOrDefault(peer.address(), peer).equals(peer));
         if (isBack) {
-            return peer.address().name() + " has registered again.";
+            return ", and it has registered again";
         }
         boolean isUntold = !about.isEmpty()
                 && about.stream().flatMap(report -> report.seeds.stream()).noneMatch(seeds::contains);
         return isUntold
-                ? "Nobody tells " + listed(seeds) + ", where it stays listed."
-                : "At the end, it is listed by " + listed(seeds) + ".";
+                ? ", but nobody tells " + listed(seeds) + ", where it stays listed"
+                : ", but it stays listed at " + listed(seeds);
     }
 
     static String replies(int count) {

@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import dsim.check.Measurement;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.stats.Bootstrap;
@@ -12,12 +13,12 @@ import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import dsim.reports.wording.PValue;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 
 /** The result of a gossip run in words. */
@@ -39,31 +40,35 @@ public final class GossipAnswer {
 
     private GossipAnswer() {}
 
-    static String of(Function<String, Measurement> metric) {
-        List<String> answer = new ArrayList<>();
-        Measurement edges = metric.apply("overlay.edges");
-        Measurement degrees = metric.apply("overlay.degrees");
-        if (edges.value().isPresent()) {
-            answer.add(gaps(degrees, metric.apply("overlay.components")));
-            answer.add(size(edges));
-            answer.add(degrees(each(degrees)));
+    /** Says whether the messages have reached everyone. */
+    static String coverage(Function<String, Measurement> metric) {
+        OptionalDouble share = metric.apply("gossip.coverage").value();
+        if (share.isEmpty()) {
+            return "";
         }
-        Measurement fit = metric.apply("overlay.alpha");
-        if (degrees.samples() > 1) {
-            answer.add(exponent(fit));
+        return share.getAsDouble() == 1
+                ? "Every message reaches all peers that had joined before it and stay up."
+                : "On average, a message reaches " + Numbers.percent(share.getAsDouble())
+                        + " of the peers that had joined before it.";
+    }
+
+    /** Describes the overlay. In a run with messages, that is a detail, unless there are enough peers for a fit. */
+    static Answer ofOverlay(OverlayGraph overlay, boolean hasMessages) {
+        Measurement edges = overlay.edges();
+        if (edges.value().isEmpty()) {
+            return Answer.of();
         }
-        if (fit.samples() >= PEERS_FOR_ALPHA) {
-            answer.add(quickTest(degrees));
-        }
-        metric.apply("gossip.coverage")
-                .value()
-                .ifPresent(share -> answer.add(
-                        share == 1
-                                ? "Every message reaches all peers that had joined before it and stay up."
-                                : "On average, a message reaches " + Numbers.percent(share)
-                                        + " of the peers that had joined before it."));
-        answer.removeIf(String::isEmpty);
-        return String.join(" ", answer);
+        Measurement degrees = overlay.degreeDistribution();
+        Measurement fit = overlay.alpha();
+        boolean isLarge = fit.samples() >= PEERS_FOR_ALPHA;
+        Answer shape = Answer.of(
+                size(edges),
+                degrees(each(degrees)),
+                degrees.samples() > 1 ? exponent(fit) : "",
+                isLarge ? quickTest(degrees) : "");
+        return Answer.in(List.of(
+                Emphasis.PROBLEM.of(gaps(degrees, overlay.components())),
+                hasMessages && !isLarge ? shape.showing(Emphasis.DETAIL.on(shape.sentences())) : shape));
     }
 
     /** The degrees of some peers with their α, for a live run that sees only a part of the overlay. */

@@ -79,7 +79,7 @@ public final class GossipMetrics {
                         Failures::detection))
                 .metric(FAILURES.metric(
                         "gossip.false-deaths", COUNT, "live neighbours that were declared dead", Failures::falseDeaths))
-                .answer(GossipAnswer::of)
+                .answer(GossipAnswer::coverage)
                 .appearances(GossipAppearances::new)
                 .report("dead-peers", run -> deathReports(run, detection))
                 .reportOfAggregates(

@@ -8,6 +8,7 @@ import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
+import dsim.document.Emphasis;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Series;
@@ -38,6 +39,7 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
                         ? new Answer(statistics, ImmutableList.of())
                         : new Paragraphs("", "Statistics", statistics));
         sections.add(Answer.of(GossipAnswer.duplicates(deliveries.count(), deliveries.stopped())));
+        sections.add(GossipAnswer.ofOverlay(overlay, deliveries.count() > 0));
         Measurement coverage = deliveries.coverageOverTime();
         if (coverage.samples() > 0) {
             sections.add(coverage(coverage));
@@ -49,7 +51,7 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
         List<String> watched = new ArrayList<>();
         List<String> alone = new ArrayList<>();
         failures.undetected().forEach(peer -> (overlay.isWatched(peer) ? watched : alone).add(peer.host()));
-        return Answer.of(
+        return Emphasis.PROBLEM.of(
                 alone.isEmpty()
                         ? ""
                         : "Nobody reports the crash of " + DeathReports.listed(alone)

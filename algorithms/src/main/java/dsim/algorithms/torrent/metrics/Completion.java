@@ -64,24 +64,22 @@ final class Completion implements Condition {
 
     @Override
     public String explanation() {
-        return nodes - waiting.size() + " of " + nodes + " nodes have the file"
-                + waiting.stream()
-                        .min(Comparator.comparing(down::contains))
-                        .map(node -> ", but " + lack(node))
-                        .orElse("");
+        String count = nodes - waiting.size() + " of " + nodes + " nodes have the file";
+        return waiting.stream()
+                .min(Comparator.comparing(down::contains))
+                .map(node -> lack(node) + "; " + count + remark())
+                .orElse(count);
     }
 
     private String lack(Address node) {
-        if (down.contains(node)) {
-            return node.host() + " has crashed without it";
-        }
-        if (!sources.isEmpty() && down.containsAll(sources)) {
-            return node.host() + " does not (the source '" + sources.get(0).host() + "' has crashed)";
-        }
+        return node.host() + (down.contains(node) ? " has crashed without the file" : " has not finished its download");
+    }
+
+    private String remark() {
         if (hasServer && hasSourceRestarted) {
-            return node.host() + " does not (the server has restarted, and its clients never ask again)";
+            return " (the server has restarted, and its clients never ask again)";
         }
-        return node.host() + " does not" + (pieces == 0 ? ", and no piece has arrived anywhere" : "");
+        return pieces == 0 ? ", and no piece has arrived anywhere" : "";
     }
 
     @Override

@@ -44,9 +44,13 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
     }
 
     public static Distribution ofSwarm(Deployment<SwarmConfig> run) {
+        return ofSwarm(run.groups());
+    }
+
+    static Distribution ofSwarm(List<NodeGroup<SwarmConfig>> groups) {
         return new Distribution(
-                run.config().content().torrent(),
-                run.groups().stream()
+                groups.get(0).config().content().torrent(),
+                groups.stream()
                         .map(group -> party(
                                 group,
                                 group.nodes(),
@@ -56,8 +60,12 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
     }
 
     public static Distribution ofServer(Deployment<FileTransfer.Config> run) {
+        return ofServer(run.groups());
+    }
+
+    static Distribution ofServer(List<NodeGroup<FileTransfer.Config>> groups) {
         ImmutableList.Builder<Party> parties = ImmutableList.builder();
-        for (NodeGroup<FileTransfer.Config> group : run.groups()) {
+        for (NodeGroup<FileTransfer.Config> group : groups) {
             Address server = group.config().server();
             if (group.nodes().contains(server)) {
                 parties.add(party(group, ImmutableList.of(server), true, true));
@@ -69,7 +77,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
                 parties.add(party(group, clients, false, false));
             }
         }
-        return new Distribution(run.config().content().torrent(), parties.build(), true);
+        return new Distribution(groups.get(0).config().content().torrent(), parties.build(), true);
     }
 
     private static Party party(NodeGroup<?> group, ImmutableList<Address> nodes, boolean hasFile, boolean isUploading) {

@@ -88,8 +88,8 @@ public final class DistributionTable implements ReportObserver {
                 + (times.getCount() == 0
                         ? "."
                         : ", in " + Numbers.grouped(times.getAverage(), 1)
-                                + "\u00a0s on average. The longest download takes " + Numbers.grouped(times.getMax(), 1)
-                                + "\u00a0s.");
+                                + "\u00a0s on average and " + Numbers.grouped(times.getMax(), 1)
+                                + "\u00a0s at most.");
     }
 
     private DoubleSummaryStatistics times(Party party) {

@@ -9,6 +9,7 @@ import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.gossip.metrics.OverlayGraph;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.GraphDiagram;
 import dsim.document.Section;
 import dsim.scenarios.model.Scenario;
@@ -72,8 +73,9 @@ public final class ProgramOverlay extends OverlayGraph {
         public ImmutableList<Section> sections() {
             Answer answer = overlay.degrees().length > 0
                     ? overlay.answer()
-                    : Answer.of("The overlay is empty, because no peer is running at the end. Choose a 'stop.at' at"
-                            + " which the peers run.");
+                    : Emphasis.PROBLEM.of(
+                            "The overlay is empty, because no peer is running at the end. Choose a 'stop.at' at"
+                                    + " which the peers run.");
             return ImmutableList.<Section>builder()
                     .add(answer)
                     .addAll(overlay.pictures())
