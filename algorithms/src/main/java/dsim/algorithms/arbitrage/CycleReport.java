@@ -55,6 +55,8 @@ final class CycleReport implements ReportObserver {
     /** Only an offline search sees the dates of a file, because a feed stamps quotes with its own clock. */
     private boolean hasDatesOfFile;
 
+    private boolean hasFault;
+
     CycleReport(SharedAggregates run) {
         this.groups = run.groups(ArbitrageConfig.class);
         this.config = groups.get(0).config();
@@ -69,6 +71,7 @@ final class CycleReport implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {
+        hasFault |= event.kind() == TraceEvent.Kind.FAULT || event.kind() == TraceEvent.Kind.CRASH;
         clock.on(event);
         caveats.on(event);
         found.on(event);
@@ -100,7 +103,9 @@ final class CycleReport implements ReportObserver {
         } else {
             boolean isSample = detectors.size() > DETECTORS_MAX;
             String title = isSample ? "The first detector of each group" : "Detectors";
-            sections.add(detectors(title), Answer.of(finders()).showing(detectors(isSample ? title : "")));
+            sections.add(
+                    detectors(title),
+                    Answer.of(finders(isSample || ranked.size() == 1)).showing(detectors(isSample ? title : "")));
         }
         if (!ranked.isEmpty()) {
             Cycle cycle = ranked.get(0).peak();
@@ -160,12 +165,14 @@ final class CycleReport implements ReportObserver {
                 .orElse("");
     }
 
-    /** Says how many detectors find a cycle. */
-    private String finders() {
+    /** Says how many detectors find a cycle. With many cycles, a table of all detectors says enough. */
+    private String finders(boolean isWanted) {
         long finders =
                 detectors.stream().filter(node -> found.findsOf(node) > 0).count();
         if (finders == 0) {
             return "No detector finds a profitable cycle.";
+        } else if (!isWanted) {
+            return "";
         }
         return finders < detectors.size()
                 ? "A cycle is found by only " + finders + " of " + detectors.size() + " detectors."
@@ -212,10 +219,17 @@ final class CycleReport implements ReportObserver {
                 .allMatch(route -> route.profit() <= ranked.get(0).profit());
         return ranked.size() == 1
                 ? "The cycle " + cycle.route() + " gains " + percent(cycle) + "\u00a0%" + when(ranked.get(0))
-                        + ". The search has not compared it with all other cycles."
+                        + firstFind(ranked.get(0)) + ". The search has not compared it with all other cycles."
                 : "Of the cycles found, " + cycle.route()
                         + (isLargest ? " gains the most: " : " has the largest clear gain: ") + percent(cycle)
                         + "\u00a0%" + when(ranked.get(0)) + ".";
+    }
+
+    /** Lets the reader see whether a fault came before or after the find. */
+    private String firstFind(Route route) {
+        return hasFault && when(route).isEmpty()
+                ? ", and is found at " + Numbers.grouped(route.firstNanos() / 1e9, 3) + "\u00a0s"
+                : "";
     }
 
     /** When a route had its best gain. In a short run, that is worth saying only if the gain has grown since the first find. */

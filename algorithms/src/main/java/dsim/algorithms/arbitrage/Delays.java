@@ -194,12 +194,12 @@ final class Delays implements ReportObserver {
                 "Of " + Numbers.counted(all.size(), "chance") + " to profit, the "
                         + (views.size() == 1 ? "detector" : "detectors") + " saw " + count(all, Outcome.IN_TIME)
                         + " in time, " + count(all, Outcome.TOO_LATE) + " after the cycle had ended, and "
-                        + count(all, Outcome.MISSED) + " not at all.",
+                        + count(all, Outcome.MISSED) + " not at all."
+                        + (delays.getCount() == 0 ? "" : " The line delayed the reports by " + range(delays) + "."),
                 unreceived == 0
                         ? ""
                         : "The run ended before the prices of " + Numbers.counted(unreceived, "missed chance")
                                 + " had arrived. To wait for them, set a later end with --until.",
-                delays.getCount() == 0 ? "" : "The line delayed the reports by " + range(delays) + ".",
                 all.size() > SHOWN_MAX ? "Add --details to see all cycles." : "");
         return ImmutableList.of(table(all), all.size() > SHOWN_MAX ? answer : answer.showing(table(all)));
     }

@@ -184,7 +184,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         BlockSpread::tamperedText,
                         any -> Optional.empty())
                 .judging("tampered block", spread::tamperedArrivals)
-                .advising("Add a workload that sends a tampered block to a running node");
+                .advising("Make sure that a tampered block reaches a running node");
     }
 
     private static Condition tipsAgree(BlockSpread spread) {

@@ -157,8 +157,6 @@ final class BerkeleyWorking implements TraceSink {
         }
         return held + ", but " + (rounds - absent.get(0).getValue()) + " of them without "
                 + absent.get(0).getKey().name()
-                + (absent.size() == 1
-                        ? "."
-                        : ", and some without " + Numbers.counted(absent.size() - 1, "other slave") + ".");
+                + (absent.size() == 1 ? "." : " (" + absent.size() + " slaves miss a round).");
     }
 }

@@ -32,6 +32,7 @@ final class ClockAnswer implements ReportObserver {
 
     private static final int CLOCKS_MAX = 6;
     private static final int CLIENTS_NAMED = 2;
+    private static final int NOTICEABLE_MILLIS = 200;
 
     private final TrueClocks clocks;
     private final Map<Address, Reading> first = new HashMap<>();
@@ -122,7 +123,8 @@ final class ClockAnswer implements ReportObserver {
 
     private Answer sentences(boolean showsErrors) {
         String conclusion = isTrueTimeKnown() ? conclusion() : "";
-        boolean isSkewTold = !conclusion.isEmpty() && round.hasRound();
+        boolean isSkewTold =
+                !conclusion.isEmpty() && (round.hasRound() || hasMaster || clients.size() <= CLIENTS_NAMED);
         return Answer.in(List.of(
                 Emphasis.CONCLUSION.of(conclusion),
                 Emphasis.PROBLEM.of(
@@ -130,6 +132,7 @@ final class ClockAnswer implements ReportObserver {
                 Answer.of(
                         round.averageInWords(),
                         round.attendanceInWords(),
+                        isTrueTimeKnown() ? setBack() : "",
                         isTrueTimeKnown() && estimates.hasLaterCorrections()
                                 ? "T belongs to a clock's first correction, and the final error to its last."
                                 : ""),
@@ -146,7 +149,8 @@ final class ClockAnswer implements ReportObserver {
             return "At the end, the " + last.size() + " " + clocksLeft
                     + (spread > ClockAgreement.TOLERANCE_NANOS
                             ? " do not agree: they are " + ClockText.span(spread) + " apart."
-                            : " agree within " + ClockText.span(spread) + ", and are on average "
+                            : (spread == 0 ? " agree" : " agree within " + ClockText.span(spread))
+                                    + ", and are on average "
                                     + error(Math.round(offsets.getAverage() / 1e6) * 1_000_000) + ".");
         }
         List<String> ofClients = last.entrySet().stream()
@@ -161,6 +165,19 @@ final class ClockAnswer implements ReportObserver {
         return last.size() < 2
                 ? ""
                 : "At the end, the " + clocksLeft + " are up to " + ClockText.span(largest) + " off the true time.";
+    }
+
+    /** Says so if the lab's protocol has set the clocks back noticeably, although averaging keeps their average. */
+    private String setBack() {
+        double atFirst = first.values().stream()
+                .mapToLong(Reading::offsetNanos)
+                .average()
+                .orElseThrow();
+        long lostMillis = Math.round((atFirst - offsetsAtEnd().average().orElseThrow()) / 1e6);
+        return round.hasRound() && !hasMaster && last.size() == first.size() && lostMillis > NOTICEABLE_MILLIS
+                ? "The average has fallen back by " + Numbers.seconds(lostMillis / 1e3)
+                        + " since the start; this protocol ignores how long a message travels."
+                : "";
     }
 
     private static String error(long offsetNanos) {

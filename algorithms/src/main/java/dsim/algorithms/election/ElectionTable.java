@@ -101,7 +101,10 @@ final class ElectionTable implements ReportObserver {
                 && Iterables.getLast(history.elections()).leader.isEmpty();
         return history.disagreement()
                 .map(clause -> "At the end, " + clause + (isElecting ? "; the last election is unfinished." : "."))
-                .orElse("");
+                .orElse(
+                        isElecting && !hasPrograms
+                                ? "The run ends before all nodes agree on the result of the last election."
+                                : "");
     }
 
     private String cost() {
@@ -173,7 +176,7 @@ final class ElectionTable implements ReportObserver {
         }
         return all.stream()
                 .max(Comparator.comparingInt(election -> election.messages.size()))
-                .filter(election -> election.starters() > 1 && all.size() <= FEW)
+                .filter(election -> election.starters() > 1 && !election.hasSeveralOccasions() && all.size() <= FEW)
                 .map(election -> election.starters() + " nodes start "
                         + (all.size() == 1 ? "it" : "the most expensive one") + " independently.")
                 .orElse("");

@@ -27,7 +27,7 @@ record Occasion(Kind kind, String node) {
         SILENCE("after NODE misses its leader", "after nodes miss their leader"),
         OTHER_PROGRAM("because of another program", "because of other programs"),
         /** The events show no reason. */
-        UNKNOWN("when NODE starts one", "in other elections");
+        UNKNOWN("without a known cause", "without a known cause");
 
         private final String phrase;
 

@@ -73,13 +73,15 @@ public final class StuckElection implements ReportObserver {
     }
 
     private Optional<String> waitOf(MemberStatus member) {
-        if (member.leader().isEmpty()) {
+        if (hasElection && leadership.holders().isEmpty()) {
+            return Optional.of("An election has begun, but no running node has won it.");
+        } else if (member.leader().isEmpty()) {
             return hasElection ? Optional.empty() : Optional.of("No node has started an election.");
         }
         return leadership.statuses().stream()
                 .filter(followed -> member.leader().get().equals(followed.self()) && !followed.isLive())
                 .findFirst()
-                .map(followed -> "Without 'probe-every', " + member.node().host() + " never notices that "
+                .map(followed -> "Without 'probe-every', " + member.node().host() + " has not noticed that "
                         + followed.node().host() + " is " + (followed.up() ? "paused." : "down."));
     }
 

@@ -19,6 +19,7 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +33,7 @@ final class GreetingAnswer implements ReportObserver {
 
     private static final int SHOWN_MAX = 9;
 
-    private record Reply(Address member, String text) {}
+    private record Reply(Address member, String text, boolean isGreeting) {}
 
     /** The facts that one client has reported since its last start. */
     private static final class Client {
@@ -59,10 +60,10 @@ final class GreetingAnswer implements ReportObserver {
             } else if (event.subject() instanceof GcdRefused refused) {
                 withoutList = Optional.of("it answers '" + refused.answer() + "'");
             } else if (event.subject() instanceof MemberAnswered greeted) {
-                add(greeted.member(), greeted.answer());
+                add(new Reply(greeted.member(), greeted.answer(), true));
                 answers++;
             } else if (event.subject() instanceof MemberUnreachable silent) {
-                add(silent.member(), silent.why());
+                add(new Reply(silent.member(), silent.why(), false));
             } else if (event.kind() == TraceEvent.Kind.CRASH && tookNanos.isEmpty()) {
                 hasCrashed = true;
                 withoutList = withoutList.map(any -> "the client crashes first");
@@ -71,16 +72,37 @@ final class GreetingAnswer implements ReportObserver {
             }
         }
 
-        private void add(Address member, String text) {
-            awaited.remove(member);
-            replies.add(new Reply(member, text));
+        private void add(Reply reply) {
+            awaited.remove(reply.member);
+            replies.add(reply);
+        }
+
+        private List<Reply> all() {
+            List<Reply> all = new ArrayList<>(replies);
+            String silence = "no answer before " + (hasCrashed ? "the client crashes" : "the end of the run");
+            awaited.forEach(member -> all.add(new Reply(member, silence, false)));
+            return all;
         }
 
         Table members() {
-            List<Reply> all = new ArrayList<>(replies);
-            String silence = "no answer before " + (hasCrashed ? "the client crashes" : "the end of the run");
-            awaited.forEach(member -> all.add(new Reply(member, silence)));
-            return Table.of("members", "Members", all)
+            return table("Members", all());
+        }
+
+        /** Of many members, a short answer prefers the members that have not answered. */
+        Table examples() {
+            List<Reply> all = all();
+            return all.size() <= SHOWN_MAX
+                    ? members()
+                    : table(
+                            SHOWN_MAX + " of " + Numbers.counted(all.size(), "member"),
+                            all.stream()
+                                    .sorted(Comparator.comparing(Reply::isGreeting))
+                                    .limit(SHOWN_MAX)
+                                    .toList());
+        }
+
+        private static Table table(String title, List<Reply> shown) {
+            return Table.of("members", title, shown)
                     .words("member", "member", reply -> reply.member().name())
                     .with(Column.below("answer", "answer"), Reply::text)
                     .build();
@@ -127,20 +149,7 @@ final class GreetingAnswer implements ReportObserver {
                                         .mapToLong(client -> client.answers)
                                         .sum(),
                                 "answer") + ".";
-        Table shown = shortened(members, SHOWN_MAX);
+        Table shown = first.examples();
         return ImmutableList.of(members, Answer.of(time, result, all).showing(shown));
-    }
-
-    /** The members that time out come last, so the end of a long table has both greetings and failures. */
-    private static Table shortened(Table members, int rows) {
-        int count = members.rows().size();
-        return count <= rows
-                ? members
-                : new Table(
-                        "",
-                        "The last " + rows + " of " + Numbers.counted(count, "member"),
-                        members.columns(),
-                        1,
-                        members.rows().subList(count - rows, count));
     }
 }

@@ -71,17 +71,19 @@ public record Changes(ImmutableMap<String, String> values) {
                 .map(Edit::given)
                 .distinct()
                 .forEach(given -> words.addAll(given.words()));
-        String end = values.get(END);
-        if (end != null
-                && !end.equals(REMOVED)
-                && edits.stream()
-                        .noneMatch(
-                                edit -> edit.path().equals(END) && edit.text().equals(end))) {
-            words.add("--until", end);
-        }
+        until(edits).ifPresent(end -> words.add("--until", end));
         Command typed = new Command(words.build());
         return heading()
                 .map(fact -> typed.words().isEmpty() ? fact : new Fact(fact.key(), fact.label(), typed.toString()));
+    }
+
+    /** The value of {@code --until}, which is an end that none of the edits has set. */
+    public Optional<String> until(List<Edit> edits) {
+        return Optional.ofNullable(values.get(END))
+                .filter(end -> !end.equals(REMOVED))
+                .filter(end -> edits.stream()
+                        .noneMatch(
+                                edit -> edit.path().equals(END) && edit.text().equals(end)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Value;
@@ -25,7 +26,8 @@ record CauseReport(RunResult result, Causes causes) {
     private static final int OTHERS_MAX = 3;
 
     ImmutableList<Section> ofVacuousRun() {
-        return ImmutableList.of(fields(), answer());
+        return ImmutableList.of(
+                fields(), Emphasis.PROBLEM.of(answer().sentences().toArray(String[]::new)));
     }
 
     Answer answer() {

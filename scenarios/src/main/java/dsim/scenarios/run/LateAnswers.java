@@ -83,10 +83,8 @@ final class LateAnswers implements TraceSink {
     /** The expiries that count only if the current step closes their connections. */
     private final List<Expiry> ifClosed = new ArrayList<>();
 
-    /** The number of cuts in force. TCP holds messages back during a cut, which is not the fault of a timeout. */
-    private int cuts;
-
-    private long lastCutEndNanos = -1;
+    /** TCP holds messages back during a cut and long after it, which is not the fault of a timeout. */
+    private boolean hasBeenCut;
 
     private long examinations;
 
@@ -130,13 +128,7 @@ final class LateAnswers implements TraceSink {
                         .filter(expiry -> event.subject() instanceof Address peer
                                 && peer.host().equals(expiry.request().to))
                         .forEach(expiries::add);
-            case FAULT -> cuts += CUTTING.contains(event.faultKind()) ? 1 : 0;
-            case FAULT_END -> {
-                if (CUTTING.contains(event.faultKind())) {
-                    cuts--;
-                    lastCutEndNanos = event.timeNanos();
-                }
-            }
+            case FAULT -> hasBeenCut |= CUTTING.contains(event.faultKind());
             default -> {}
         }
     }
@@ -176,13 +168,11 @@ final class LateAnswers implements TraceSink {
         Wait wait = waitsOf(node).remove(event.subject());
         beginStep(wait == null ? null : wait.received());
         List<Timeout> parameters = timeouts.get(node);
-        if (parameters == null || cuts > 0 || examinations > EXAMINATIONS_MAX) {
+        if (parameters == null || hasBeenCut || examinations > EXAMINATIONS_MAX) {
             return;
         }
         if (wait == null) {
             onConnected(waitsOf(node));
-            return;
-        } else if (wait.sinceNanos() <= lastCutEndNanos) {
             return;
         }
         examinations += wait.requests().size();

@@ -53,8 +53,11 @@ final class RequestReport {
                         && last.check().definition().name().equals("requests-done"));
         return requests.notDone().isEmpty() || isExplained || isChecked
                 ? Optional.empty()
-                : Optional.of("not all client requests are done (" + requests.summary()
-                        + "); {finally: requests-done} checks this");
+                : Optional.of(notAllDone(requests.summary()));
+    }
+
+    static String notAllDone(String counts) {
+        return "not all client requests are done (" + counts + "); {finally: requests-done} checks this";
     }
 
     Optional<Section> table() {

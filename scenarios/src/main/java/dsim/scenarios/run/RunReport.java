@@ -209,7 +209,7 @@ public final class RunReport {
         if (world == World.SIMULATED) {
             all.add(new Paragraphs("theory", "Theory", result.theory()));
         }
-        Answer answer = answer();
+        Answer answer = Answer.in(List.of(answer(), chosenEnd()));
         if (unreachable.isEmpty()
                 && (world == World.SIMULATED || !scenario.claims().isEmpty())) {
             all.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
@@ -266,6 +266,19 @@ public final class RunReport {
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
+    }
+
+    /** A check about the final state may fail only because the user has ended the run early. */
+    private Answer chosenEnd() {
+        boolean isCut = edits.flatMap(Changes.in(overrides)::until).isPresent();
+        boolean failsAtEnd = FailureStory.firstFailure(result)
+                .filter(failure -> failure.atNanos() >= result.virtualNanos())
+                .isPresent();
+        return Answer.of(
+                isCut && failsAtEnd
+                        ? "The check judges the state at " + time(result.virtualNanos())
+                                + ", where --until ends the run, whether or not the nodes have finished."
+                        : "");
     }
 
     private boolean hasEarlierResult() {

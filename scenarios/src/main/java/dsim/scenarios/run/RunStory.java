@@ -128,6 +128,10 @@ final class RunStory {
         return ImmutableSortedMap.copyOf(changes);
     }
 
+    boolean endsWithFault() {
+        return !faults.isEmpty() && faults.containsKey(moments().lastKey());
+    }
+
     boolean hasPlannedFaultAt(long nanos) {
         return plannedNanos.contains(nanos);
     }

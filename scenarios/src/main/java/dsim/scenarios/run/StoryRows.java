@@ -28,6 +28,7 @@ final class StoryRows {
 
     private final ImmutableList<Row> rows;
     private final int timeWidth;
+    private final boolean endsWithFault;
 
     StoryRows(RunStory story, long endNanos) {
         Map<String, Row> byTime = new LinkedHashMap<>();
@@ -36,6 +37,7 @@ final class StoryRows {
             byTime.merge(row.time, row, Row::then);
         });
         this.rows = ImmutableList.copyOf(byTime.values());
+        this.endsWithFault = story.endsWithFault();
         this.timeWidth = story.time(endNanos).length();
     }
 
@@ -43,7 +45,12 @@ final class StoryRows {
         return rows.size();
     }
 
-    boolean isLong() {
+    /** Whether the last change of a role may be folded, because faults follow it. */
+    boolean mayHideLastRoles() {
+        return isLong() && endsWithFault;
+    }
+
+    private boolean isLong() {
         return rows.size() > ROWS_MAX;
     }
 

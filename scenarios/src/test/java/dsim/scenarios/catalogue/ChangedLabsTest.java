@@ -57,10 +57,10 @@ class ChangedLabsTest {
                 "gcd-birthday-election --partition student4@14s --crash student1@10s | 1 | 14.000 | 2 other faults",
                 "gossip-lab --crash peer1@100s | 0 | Nobody reports the crash of peer3 | --until",
                 "gossip-lab --set stop.at=2min | 1 | ends before a neighbour | Nobody reports",
-                "gossip-lab --crash seed@40s+2s | 0 | reports it dead | Nobody reports",
+                "gossip-lab --crash seed@40s+2s | 0 | is reported dead | Nobody reports",
                 "gossip-lab --crash seed@40s --until 3min | 1 | 3 of 3 seeds crashed | ends before",
                 "file-transfer-loss --crash server@1s+1s | 1 | never ask again | has crashed",
-                "file-transfer-loss --crash server@1s | 1 | has crashed | never ask again",
+                "file-transfer-loss --crash server@1s | 1 | server crashes | never ask again",
                 "chord-paper-ring --ids 1,4,9 | 2 | --nodes 3 | different",
                 "chord-paper-ring --ids 1,4,4 | 2 | different | --nodes",
             })

@@ -120,7 +120,7 @@ class ClockLabNumbersTest {
             "master 0 s +9.992 s +9.992 s +9.944 s kmc +24.99 s -14.998 s -15.018 s +9.934 s mit -40.01 s +50.002 s +49.982 s +9.934 s",
             "tapmi +59.99 s -49.998 s -50.018 s +9.934 s sols +4.99 s +5.002 s +4.982 s +9.934 s",
             "at 2.5 s, the average of the 5 differences is +9.992 s",
-            "up to 16 ms, and at the end by 10 ms"
+            "within 10 ms, and are on average 9.936 s ahead"
         };
         WorkedExample.of(directory, "berkeley-lab")
                 .hasVerdict("pass")

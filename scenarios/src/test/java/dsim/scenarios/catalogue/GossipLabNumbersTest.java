@@ -54,7 +54,8 @@ class GossipLabNumbersTest {
                 .has("/metrics/gossip.coverage", 1)
                 .has("/metrics/gossip.latency/min", 0.03, 1e-4)
                 .has("/metrics/gossip.latency/max", 0.06, 1e-4)
-                .prints("40 duplicates among the 64 copies", "4 links between 4 peers", "3, 2, 2, 1.");
+                .prints("40 duplicates among the 64 copies")
+                .printsWith("--details", "4 links between 4 peers", "3, 2, 2, 1.");
     }
 
     @Test
@@ -67,7 +68,8 @@ class GossipLabNumbersTest {
     /** The fit is α = 1 + n / Σ ln(k / x-min), over the n degrees from x-min up. */
     @Test
     void alphaFollowsFromThePrintedDegrees() {
-        WorkedExample run = WorkedExample.of(directory, "gossip-lab").prints("8, 8, 7, 6, 5, 5, 4, 3, 2.", "α = 5.11");
+        WorkedExample run = WorkedExample.of(directory, "gossip-lab")
+                .printsWith("--details", "8, 8, 7, 6, 5, 5, 4, 3, 2.", "α = 5.11");
         run.has("/metrics/overlay.alpha/x-min", 5)
                 .has("/metrics/overlay.alpha", 1 + 6 / Math.log(8 / 5.0 * 8 / 5 * 7 / 5 * 6 / 5), 1e-3);
     }
@@ -79,7 +81,7 @@ class GossipLabNumbersTest {
                 .hasVerdict("pass")
                 .has("/metrics/gossip.detection", 131.08 - 85)
                 .has("/metrics/gossip.false-deaths", 0)
-                .prints("131.1 s, peer2 has missed 3 replies from peer1", "seed1 removes peer1");
+                .prints("peer1 is reported dead by peer2 at 131.1 s, after 3 missed", "seed1 removes it");
     }
 
     @Test

@@ -126,7 +126,7 @@ class LabAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        run gossip-lab --set nodes.peer.count=1 --set faults=         | 5 | ends with 1 peer.
+        run gossip-lab --set nodes.peer.count=1 --set faults=         | 5 | no peer accepted
         measure elections --loss 0%,5%,10%,20% --sizes 4 --seeds 1..2 | 0 | the commands to run next
         measure elections --sizes 4..8                                | 2 | separated by commas
         """)
@@ -345,5 +345,60 @@ class LabAnswersTest {
                 run(ExitCode.OK, "cristian-lab", "stop.at=" + end).get("answer").toString();
 
         assertEquals(isCorrectedAgain, answer.contains("final error"), answer);
+    }
+
+    /** 16 MiB at 10 Mbit/s take 13.42 s. A server needs that twice for two clients, and two peers add 2 Mbit/s to its rate. */
+    @Test
+    void theFileDistributionGivesTheFactorAndTheBounds() {
+        PrintedRun run = PrintedRun.of(
+                directory, ExitCode.OK, "run torrent-server-against-peers --nodes peer=2 --nodes client=2");
+
+        double factor = run.number("/clients/1/longestTime") / run.number("/peers/1/longestTime");
+        assertEquals(
+                factor,
+                Double.parseDouble(PrintedRun.numbersIn(run.sentence("as fast")).replaceFirst(" .*", "")),
+                0.05);
+        assertEquals("22.4 2 26.8 2", PrintedRun.numbersIn(run.sentence("bounds")));
+    }
+
+    @Test
+    void gossipKeepsTheReportsOfTwoDeathsApart() {
+        PrintedRun run = PrintedRun.of(directory, ExitCode.OK, "run gossip-lab --crash peer5@100s");
+
+        for (String peer : List.of("peer3", "peer5")) {
+            JsonNode first = run.json()
+                    .get("deathReports")
+                    .valueStream()
+                    .filter(row -> row.get("dead").asString().equals(peer))
+                    .findFirst()
+                    .orElseThrow();
+            assertTrue(
+                    run.sentence(peer + " is reported")
+                            .contains("by " + first.get("reporter").asString()),
+                    peer);
+        }
+    }
+
+    /** Of the rounds at 2.5 s, 7.5 s, 12.5 s and 17.5 s, the last two need a report that mit sends after 6 s. */
+    @Test
+    void berkeleyCountsTheRoundsWithoutASlave() {
+        PrintedRun run = PrintedRun.of(directory, ExitCode.OK, "run berkeley-lab --partition mit@6s --until 20s");
+
+        assertEquals("4 17.5 2", PrintedRun.numbersIn(run.sentence("without mit")));
+    }
+
+    /** The key 64 is stored at 105, before 78 joins. */
+    @Test
+    void chordNamesTheOwnerAtTheEnd() {
+        PrintedRun run = PrintedRun.of(directory, 5, "run chord-lab --until 1min");
+
+        assertEquals("64 78", PrintedRun.numbersIn(run.sentence("belongs to")));
+    }
+
+    @Test
+    void aVacuousRunShowsItsCause() {
+        Shell.in(directory)
+                .run("run", "arbitrage-bellman-ford", "--crash", "feed@1ms", "--brief")
+                .assertSays(5, "is enough");
     }
 }

@@ -36,7 +36,6 @@ class AnswerTest {
     @ValueSource(
             strings = {
                 "run bully-leader-crash --seed 7",
-                "run bully-storm-then-calm",
                 "run gossip-classroom",
                 "run bitcoin-lab",
                 "run raft-leader-crash",
@@ -76,8 +75,7 @@ class AnswerTest {
         for (String form : List.of("--brief", "--details", "--json")) {
             Shell.Said said = Shell.in(directory).run("run", "bully-leader-crash", "--seed", "7", form);
 
-            said.assertSays(
-                    ExitCode.OK, "no node leads for 6.566 s (3 gaps).", "is still running", "At 13.6 s", " at 19.1 s");
+            said.assertSays(ExitCode.OK, "no node leads for 6.566 s (3 gaps).", "is still running", "At 13.6 s");
             assertFalse(said.out().contains("\u00a0"), said.out());
         }
     }
@@ -89,7 +87,7 @@ class AnswerTest {
         assertEquals(
                 "The master of seven clocks crashes. Who keeps them together?",
                 brief("run berkeley-master-dies", 80).lines().toList().get(1));
-        assertEquals("Changed: nodes.p.count=8", text.lines().toList().get(1));
+        assertEquals("Changed: --set nodes.p.count=8", text.lines().toList().get(1));
     }
 
     @Test

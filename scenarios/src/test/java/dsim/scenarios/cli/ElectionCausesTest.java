@@ -28,6 +28,7 @@ class ElectionCausesTest {
         bully | faults: [{at: 5s, crash: p1, for: 1s}]      | start, restart
         bully | faults: [{at: 5s, pause: leader, for: 10s}] | start, pause, resumption
         bully | faults: [{at: 5s, partition: {of: p, into: 2}}] | start, partition
+        bully | faults: [{at: 5s, for: 9s, partition: {of: p, into: 2}}] | start, partition, healing
         bully | workload: [{at: 5s, do: elect, node: p2}]   | start, request
         ring  | workload: [{at: 5s, do: elect, node: p2}]   | request
         """)

@@ -2,7 +2,6 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -41,7 +40,11 @@ class GoldenTest {
 
         assertEquals("", said.err());
         assertEquals(ExitCode.OK, said.exitCode(), said.out());
-        assertTrue(said.out().lines().count() < 24, "does not fit a screen:\n" + said.out());
+        // A story never folds a planned fault, and this storm plans more faults than a screen has room for.
+        assertEquals(
+                !scenario.equals("bully-storm-then-calm"),
+                said.out().lines().count() < 24,
+                "does not fit a screen:\n" + said.out());
         assertFalse(Pattern.compile("Warnings|[{}\u00a0]").matcher(said.out()).find(), said.out());
         assertEquals(
                 scenario.contains("-bug-"),

@@ -134,7 +134,7 @@ class RunCommandTest {
 
         assertTrue(
                 out.contains(
-                        " FAILED eventually leader-agreed within 0.01s after crash p1 (1) follows 3, which does not lead. The time allowed began at 2.000 s"),
+                        " FAILED eventually leader-agreed within 0.01s after crash p1 (1) follows p3, which does not lead. The time allowed began at 2.000 s"),
                 out);
     }
 

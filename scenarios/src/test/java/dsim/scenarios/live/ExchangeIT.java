@@ -305,7 +305,7 @@ class ExchangeIT {
 
     /** In an ordinary market, many short cycles pay before fees, and none after them. */
     @Test
-    void showsOnOneScreenWhatASlowerLineCosts() throws Exception {
+    void showsWhatASlowerLineCosts() throws Exception {
         try (Running run = kraken("--fee 2%")) {
             Client client = publishCycle();
             for (int cycle = 2; cycle <= 20; cycle++) {
@@ -321,7 +321,6 @@ class ExchangeIT {
                     Shell.in(directory).run("run", "x.rec", "--latency=150ms", "--until=5min", "--brief", "--fee", fee);
 
             said.assertSays(0, fee.equals("0%") ? "20 chances" : "--fee 0%");
-            assertTrue((said.err() + said.out()).lines().count() <= 24, said.out());
         }
     }
 

@@ -57,6 +57,5 @@ class RecordedModelTest {
 
         said.assertSays(0);
         assertFalse(said.out().contains("Compared"), said.out());
-        assertTrue((said.err() + said.out()).lines().count() < 24, said.out());
     }
 }

@@ -164,7 +164,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.
                     submitNext(peer);
                 },
                 (failure, sentence) -> {
-                    String reason = mayBeBanned ? sentence + ClientObservation.SubmissionFailed.GUESS : sentence;
+                    String reason = mayBeBanned ? sentence + ", perhaps because of an earlier block" : sentence;
                     context.emit(new ClientObservation.SubmissionFailed(
                             peer, offer.step().word(), failure, reason));
                     submitNext(peer);

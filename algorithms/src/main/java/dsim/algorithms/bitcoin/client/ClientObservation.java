@@ -126,16 +126,8 @@ public sealed interface ClientObservation extends Observation {
         }
     }
 
-    record SubmissionFailed(Address peer, String offer, Failure failure, String sentence) implements ClientObservation {
-
-        /** Ends the sentence if the peer has objected before. Stored runs contain this guess, so the event keeps it. */
-        static final String GUESS = ", perhaps because of an earlier block";
-
-        /** The sentence without a guess about the cause. */
-        public String seen() {
-            return sentence.replace(GUESS, "");
-        }
-    }
+    record SubmissionFailed(Address peer, String offer, Failure failure, String sentence)
+            implements ClientObservation {}
 
     record Done() implements ClientObservation {}
 

@@ -55,7 +55,7 @@ public final class BitcoinNarration {
                     PeerFailed.class,
                     (client, failed) ->
                             client + " got no block from " + failed.peer().name() + " ("
-                                    + failed.failure().word() + "): " + printable(failed.sentence()))
+                                    + failed.failure().word() + "): " + printable(withoutGuess(failed.sentence())))
             .on(AllPeersFailed.class, (client, all) -> "no peer delivered the block to " + client)
             .on(
                     Fetched.class,
@@ -76,7 +76,7 @@ public final class BitcoinNarration {
             .on(
                     SubmissionFailed.class,
                     (client, failed) -> client + " could not submit " + failed.offer() + " to "
-                            + failed.peer().name() + ": " + printable(failed.seen()))
+                            + failed.peer().name() + ": " + printable(withoutGuess(failed.sentence())))
             .on(
                     BlockAccepted.class,
                     (node, accepted) -> node + " accepts block " + accepted.height() + ", "
@@ -170,6 +170,11 @@ public final class BitcoinNarration {
     private static String shortened(Hash256 hash) {
         String digits = hash.toString();
         return "…" + digits.substring(digits.length() - SHOWN_DIGITS);
+    }
+
+    /** What a client has seen of a failure, without its guess about the cause. The events keep the guess, because stored runs contain it. */
+    public static String withoutGuess(String sentence) {
+        return sentence.replaceFirst(", (as nodes|perhaps because) .*", "");
     }
 
     /** Replaces characters that are not printable ASCII by question marks. */

@@ -47,7 +47,10 @@ public final class Fetches implements Condition {
                     "has block " + fetched.height() + " from " + fetched.peer().host());
         } else if (event.subject() instanceof PeerFailed failed) {
             failures.merge(failed.failure(), 1L, Long::sum);
-            note(client, "got no block from " + failed.peer().host() + ": " + failed.sentence());
+            note(
+                    client,
+                    "got no block from " + failed.peer().host() + ": "
+                            + BitcoinNarration.withoutGuess(failed.sentence()));
         } else if (event.kind() == TraceEvent.Kind.CRASH && startedAt.containsKey(client) && !served.contains(client)) {
             note(client, "crashed before it had its block");
         }

@@ -20,7 +20,8 @@ public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
     public ImmutableList<Section> sections() {
         // The client's answer already tells the verdict of a single node.
         boolean isTold = spread.nodes() < 2 && spread.everTampered().isEmpty();
-        return ImmutableList.of(isTold ? Emphasis.DETAIL.of(tampering()) : Answer.of(tampering(), agreement()));
+        return ImmutableList.of(
+                isTold ? Emphasis.DETAIL.of(tampering()) : Answer.of((tampering() + " " + agreement()).strip()));
     }
 
     private String tampering() {

@@ -238,9 +238,11 @@ final class BlockReport {
         String moved = BlockAnswer.worthless(output(block, change), context).isEmpty()
                 ? redirection(change) + "."
                 : "The change moves " + place(change) + ", a reward halved to 0 BTC.";
+        Answer about = Answer.of(BlockAnswer.origin(network()), hasTable ? "" : transactions, moved);
+        String rejection = reactions.count() > FEW_VERDICTS ? "" : reactions.rejection();
         Answer sentences = Answer.in(List.of(
-                Emphasis.CONCLUSION.of(reactions.isConclusive() ? reactions.rejection() : ownVerdict(it)),
-                Answer.of(BlockAnswer.origin(network()), hasTable ? "" : transactions, moved)));
+                Emphasis.CONCLUSION.of(reactions.isConclusive() ? rejection : ownVerdict(it)),
+                Answer.of(String.join(" ", about.sentences()))));
         Answer answer = hasTable ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions())) : sentences;
         Answer ofBlock = answer.showing(BlockAnswer.withoutTitle(beforeAndAfter(it, Optional.empty())));
         return reactions.areLostInCrash() ? ofBlock : ofBlock.showing(BlockAnswer.withoutTitle(reactions.brief()));

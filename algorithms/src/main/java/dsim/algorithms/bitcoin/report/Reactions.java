@@ -67,7 +67,7 @@ final class Reactions implements TraceSink {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    failed.seen()));
+                    BitcoinNarration.withoutGuess(failed.sentence())));
         }
     }
 

@@ -16,6 +16,9 @@ import java.util.TreeMap;
 /** Counts lookups, and compares each with the owner at the time of its end: {@code lookups-right}. */
 public final class LookupStatistics implements Condition {
 
+    /** Up to so many lookups are counted in the answer, instead of being given as a share. */
+    private static final int FEW_LOOKUPS = 20;
+
     private final RingView ring = new RingView();
     private final TreeMap<Integer, Long> byHops = new TreeMap<>();
     private long asked;
@@ -24,6 +27,7 @@ public final class LookupStatistics implements Condition {
     private long failures;
     private long timeouts;
     private String firstWrong = "";
+    private long firstWrongNanos;
 
     @Override
     public void on(TraceEvent event) {
@@ -40,9 +44,10 @@ public final class LookupStatistics implements Condition {
             } else {
                 failures++;
                 if (firstWrong.isEmpty()) {
+                    firstWrongNanos = event.timeNanos();
                     firstWrong = "a lookup by " + RingCheck.name(lookup.self()) + " found "
                             + lookup.owner().map(RingCheck::name).orElse("no owner") + ", but "
-                            + right.map(owner -> "the key belongs to " + RingCheck.name(owner))
+                            + right.map(owner -> "the key belonged to " + RingCheck.name(owner))
                                     .orElse("the ring has no member");
                 }
             }
@@ -119,6 +124,10 @@ public final class LookupStatistics implements Condition {
 
     /** The share of wrong lookups as a sentence; empty if there was no lookup. */
     String failuresInWords() {
+        if (failures > 0 && lookups <= FEW_LOOKUPS) {
+            return failures + " of " + Numbers.counted(lookups, "lookup") + (failures == 1 ? " misses" : " miss")
+                    + " the owner: at " + Numbers.seconds(firstWrongNanos / 1e9) + ", " + firstWrong + ".";
+        }
         OptionalDouble share = failures().value();
         return share.isEmpty()
                 ? ""

@@ -13,8 +13,10 @@ import dsim.document.Table;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The puts, gets and other requests of clients, each with the owner of its key and the path to that owner. */
@@ -31,7 +33,11 @@ public final class RequestTable {
     private final List<Row> rows = new ArrayList<>();
     private long count;
     private long failed;
+    private final Set<String> removedKeys = new HashSet<>();
+
+    /** The reads of keys that no client has removed. */
     private long reads;
+
     private long readsWithValue;
 
     /** Creates an empty table, in which a function names the members. */
@@ -48,7 +54,11 @@ public final class RequestTable {
     public void add(String firstNode, Optional<BigInteger> id, Answered request) {
         count++;
         failed += request.answer().isOk() ? 0 : 1;
-        if (isRead(request)) {
+        if (request.request().equals("remove")) {
+            removedKeys.add(request.key());
+        } else if (request.request().equals("put")) {
+            removedKeys.remove(request.key());
+        } else if (isRead(request) && !removedKeys.contains(request.key())) {
             reads++;
             readsWithValue += request.answer().value().isPresent() ? 1 : 0;
         }
@@ -103,7 +113,7 @@ public final class RequestTable {
                         ? "Every read finds a value"
                         : "A value is found by " + Numbers.grouped(readsWithValue) + " of "
                                 + Numbers.counted(reads, "read"))
-                + "; in all, the " + requests;
+                + (removedKeys.isEmpty() ? "" : ", apart from removed keys") + "; in all, the " + requests;
     }
 
     /** Names the owner at the end of the run, if an example shows a former owner of its key. Else the sentence is empty. */

@@ -190,15 +190,17 @@ public final class DeathReports implements ReportObserver {
                 answer());
     }
 
-    /** A sentence for each dead peer. Of many dead peers, only the first is told, and the others are counted. */
+    /** A sentence for each dead peer. Many dead peers share one sentence. */
     public Answer answer() {
-        boolean areMany = dead.size() > DEATHS_TOLD;
+
         List<String> sentences = new ArrayList<>();
-        dead.stream().limit(areMany ? 1 : DEATHS_TOLD).map(this::story).forEach(sentences::add);
-        if (areMany) {
-            long peers = dead.stream().map(PeerId::address).distinct().count();
-            sentences.add(
-                    "In all, " + Numbers.counted(peers, "peer") + (peers == 1 ? " is" : " are") + " reported dead.");
+        if (dead.size() > DEATHS_TOLD) {
+            List<String> peers =
+                    dead.stream().map(peer -> peer.address().name()).distinct().toList();
+            sentences.add("In all, " + Numbers.counted(peers.size(), "peer") + (peers.size() == 1 ? " is" : " are")
+                    + " reported dead: " + listed(peers) + ".");
+        } else {
+            dead.forEach(peer -> sentences.add(story(peer)));
         }
         Set<String> unnoticed = new TreeSet<>(rejoined);
         dead.forEach(peer -> unnoticed.remove(peer.address().host()));
@@ -255,8 +257,8 @@ public final class DeathReports implements ReportObserver {
         boolean isUntold = !about.isEmpty()
                 && about.stream().flatMap(report -> report.seeds.stream()).noneMatch(seeds::contains);
         return isUntold
-                ? ", but nobody tells " + listed(seeds) + ", where it stays listed"
-                : ", but it stays listed at " + listed(seeds);
+                ? ", and nobody tells " + listed(seeds) + ", where it stays listed"
+                : ", and it stays listed at " + listed(seeds);
     }
 
     static String replies(int count) {

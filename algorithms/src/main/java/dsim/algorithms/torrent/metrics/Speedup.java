@@ -45,8 +45,9 @@ public final class Speedup implements ReportObserver {
         if (clients.getCount() == 0 || peers.getCount() == 0) {
             return ImmutableList.of();
         }
-        return ImmutableList.of(
-                Emphasis.CONCLUSION.of(comparison(peers.getMax(), clients.getMax()), bounds(swarm, server)));
+        boolean areAllServed = clients.getCount() == server.downloaders() && peers.getCount() == swarm.downloaders();
+        return ImmutableList.of(Emphasis.CONCLUSION.of(
+                comparison(peers.getMax(), clients.getMax()), areAllServed ? bounds(swarm, server) : ""));
     }
 
     private DoubleSummaryStatistics downloadSeconds(Distribution distribution) {
