@@ -36,6 +36,9 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
             boolean isRandom,
             Duration waitForSend) {
 
+        /** Ends the stored text of an added fault. A further component would break the record patterns of users. */
+        private static final String ADDED = ", added: true";
+
         /** A planned fault that does not wait for a message. */
         public Entry(
                 Duration at,
@@ -61,6 +64,25 @@ public record FaultSchedule(ImmutableList<Entry> entries) {
                     && (lasting.get().isNegative() || lasting.get().isZero())) {
                 throw new IllegalArgumentException("the duration of a fault must be positive: " + lasting.get());
             }
+        }
+
+        /** The fault as written in a scenario, such as {@code crash p3}. */
+        @Override
+        public String text() {
+            return isAdded() ? text.substring(0, text.length() - ADDED.length()) : text;
+        }
+
+        /**
+         * Whether the fault was added to a finished plan. It then changes no random fault that begins before it, and if it has a duration,
+         * {@link Target.LastCrashed} never refers to it. Internal: may change in any release.
+         */
+        public boolean isAdded() {
+            return text.endsWith(ADDED);
+        }
+
+        /** This fault as an {@linkplain #isAdded added} fault. Internal: may change in any release. */
+        public Entry asAdded() {
+            return new Entry(at, lasting, fault, mayBeIdle, text() + ADDED, when, isRandom, waitForSend);
         }
     }
 

@@ -4,12 +4,13 @@ import dsim.document.Document;
 import dsim.document.Status;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.cli.option.SetOption;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.cli.record.ProgramConsent;
 import dsim.scenarios.compare.RunDiff;
 import dsim.scenarios.compile.Edit;
+import dsim.scenarios.request.Grid;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = "Compares the events, checks and metrics of two runs.",
+        footer = "With one run, options such as --loss change only the copy. --set changes both.",
         mixinStandardHelpOptions = true)
 final class DiffCommand implements Callable<Integer> {
 
@@ -35,14 +37,15 @@ final class DiffCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..2",
             paramLabel = "RUN",
-            description = "Two runs, each a record, a recording or a scenario. With --change, one run is enough.")
+            description =
+                    "Two runs, each a record, a recording or a scenario. A single run is compared with its changed copy.")
     private List<String> names = new ArrayList<>();
 
     @Mixin
     private SharedOption seed = SharedOption.seed("The seed of both scenarios.");
 
     @Mixin
-    private SetOption set = new SetOption();
+    private ChangeOptions options = new ChangeOptions();
 
     @Option(
             names = "--change",
@@ -64,14 +67,30 @@ final class DiffCommand implements Callable<Integer> {
     public Integer call() {
         files.check(console);
         Resolver resolver = new Resolver(console, consent.get());
-        Request a = resolver.run(names.get(0)).with(set.edits()).withSeed(seed.text());
-        Request b = resolver.run(names.get(names.size() - 1)).with(set.edits()).withSeed(seed.text());
+        Request a = options.withSet(resolver.run(names.get(0))).withSeed(seed.text());
+        Request b = names.size() == 1
+                ? a
+                : options.withSet(resolver.run(names.get(1))).withSeed(seed.text());
         for (String each : change) {
             b = each.startsWith(SEED) ? b.withSeed(Optional.of(each.substring(SEED.length()))) : b.with(Edit.set(each));
         }
-        Document report = RunDiff.of(resolver, a, b);
+        Document report = compare(resolver, a, b);
         files.print(console, report);
         files.write(report);
         return report.status() == Status.DIVERGED ? ExitCode.DIVERGED : ExitCode.OK;
+    }
+
+    private Document compare(Resolver resolver, Request a, Request b) {
+        Grid shortForms = options.shortForms(console, b);
+        Request changed = shortForms.single(console);
+        if (names.size() > 1) {
+            return RunDiff.of(resolver, options.shortForms(console, a).single(console), changed);
+        } else if (!shortForms.settings().isEmpty()) {
+            return RunDiff.ofChange(resolver, a, changed);
+        } else if (change.isEmpty() && !a.edits().isEmpty()) {
+            console.report(
+                    "--set changes both sides, so the run is compared with itself. To change one side, use --change");
+        }
+        return RunDiff.of(resolver, a, changed);
     }
 }

@@ -129,10 +129,12 @@ final class RunCommand implements Callable<Integer> {
 
     RunCommand(Console console) {
         this.console = console;
-        this.request = Suppliers.memoize(() -> changeOptions
-                .applyTo(console, new Resolver(console, consent.get()).scenario(nameOrFile))
-                .withSeed(seed.text())
-                .withEnd(until));
+        this.request = Suppliers.memoize(() -> changeOptions.applyTo(
+                console,
+                new Resolver(console, consent.get())
+                        .scenario(nameOrFile)
+                        .withSeed(seed.text())
+                        .withEnd(until)));
     }
 
     @Override

@@ -37,7 +37,9 @@ final class SearchOptions {
     ImmutableList<Edit> editsAfter(List<Edit> others) {
         ImmutableList.Builder<Edit> edits = ImmutableList.builder();
         faults.ifPresent(spec -> edits.add(Edit.set(chaos(spec)))
-                .addAll(Iterables.filter(others, each -> each.path().startsWith("chaos."))));
+                .addAll(Iterables.filter(
+                        others,
+                        each -> each.author() == Edit.Author.USER && each.path().startsWith("chaos."))));
         if (storm) {
             edits.add(Edit.set("chaos.storm=true"));
         }

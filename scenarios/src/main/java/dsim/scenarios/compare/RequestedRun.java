@@ -7,6 +7,7 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.replay.RecordedRun;
 import dsim.scenarios.request.Request;
+import dsim.scenarios.request.RunLength;
 import dsim.scenarios.request.RunSource;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunPlan;
@@ -125,6 +126,12 @@ public record RequestedRun(Workspace workspace, Request request) {
                 && stored.origin().predatesLengthenedRuns()
                 && difference.path().matches("stop\\.(at|at-least|done-between)")) {
             return Optional.of("the length of a run with --crash or --partition");
+        }
+        boolean isWrittenByDsim = request.edits().stream()
+                .filter(edit -> edit.author() == Edit.Author.DSIM && !RunLength.isSetBy(edit))
+                .anyMatch(edit -> edit.path().equals(difference.path()));
+        if (isWrittenByDsim && difference.found().isEmpty() && stored.origin().predatesKeptFaults()) {
+            return Optional.of("the effect of --crash and --partition on the other faults");
         }
         boolean isKeptTime = stored.origin().predatesKeptTimes()
                 && difference.wanted().isEmpty()

@@ -101,10 +101,22 @@ public final class RunDiff {
 
     /** Executes both runs. The status of the report says whether their events are the same. */
     public static Document of(Resolver resolver, Request a, Request b) {
-        return report(Side.of("A", a, resolver.prepare(a)), Side.of("B", b, resolver.prepare(b)));
+        return report(Side.of("A", a, resolver.prepare(a)), Side.of("B", b, resolver.prepare(b)), Optional.empty());
     }
 
-    private static Document report(Side a, Side b) {
+    /** Compares a changed run with its {@link Baseline}, as {@code run} does. */
+    public static Document ofChange(Resolver resolver, Request before, Request changed) {
+        Side b = Side.of("B", changed, resolver.simulate(changed));
+        Baseline baseline = new Baseline(before, changed, b.result());
+        Side a = Side.of("A", baseline.whole(), resolver.simulate(baseline.whole()));
+        if (!baseline.accepts(a.span())) {
+            Request sameEnd = baseline.withSameEnd();
+            a = Side.of("A", sameEnd, resolver.simulate(sameEnd));
+        }
+        return report(a, b, baseline.remark());
+    }
+
+    private static Document report(Side a, Side b, Optional<String> remark) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         ComparedMetrics compared = ComparedMetrics.of(a.result(), a.results(), b.results());
         sections.add(
@@ -124,6 +136,7 @@ public final class RunDiff {
                 : "the digests differ; run again by this version, both have the same events";
         Answer answer = Answer.of(
                         settings(a, b),
+                        remark.orElse(""),
                         verdicts(a, b),
                         changedMetrics(compared.different()),
                         a.span().warning(b.span()).orElse(""))
@@ -200,11 +213,21 @@ public final class RunDiff {
 
     private static Table checks(Side a, Side b) {
         Table.Builder table = Table.titled(
-                "checks", "Checks", Column.words("check", "check"), Column.words("a", "A"), Column.words("b", "B"));
+                "checks",
+                "Checks",
+                Column.words("check", "check"),
+                Column.words("a", ""),
+                Column.words("b", ""),
+                Column.words("resultOfA", "A"),
+                Column.words("resultOfB", "B"));
         Sets.union(a.results().values().keySet(), b.results().values().keySet()).stream()
                 .filter(Results.Key::isOutcomeOfCheck)
                 .forEach(check -> table.row(
-                        check.name(), a.results().shown(check), b.results().shown(check)));
+                        check.name(),
+                        a.results().shown(check),
+                        b.results().shown(check),
+                        a.results().resultOf(check),
+                        b.results().resultOf(check)));
         return table.build();
     }
 

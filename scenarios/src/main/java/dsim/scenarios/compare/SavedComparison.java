@@ -28,7 +28,6 @@ import dsim.trace.Digest;
 import dsim.trace.EventWindow;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,12 +46,14 @@ public final class SavedComparison {
     private final List<Section> sections = new ArrayList<>();
     private final List<String> sentences = new ArrayList<>();
     private final Request request;
+    private final Baseline baseline;
     private final RunResult now;
     private final Results resultsNow;
     private final TraceSink interruption;
 
     private SavedComparison(Request request, RunResult now, TraceSink interruption) {
         this.request = request;
+        this.baseline = new Baseline(request.unchanged(), request, now);
         this.now = now;
         this.resultsNow = Results.of(now);
         this.interruption = interruption;
@@ -64,7 +65,11 @@ public final class SavedComparison {
             return UnaryOperator.identity();
         }
         SavedComparison comparison = new SavedComparison(request, now, interruption);
-        if (request.source() instanceof RecordSource record) {
+        Optional<String> ofFee = comparison.baseline.remark();
+        if (ofFee.isPresent()) {
+            comparison.sentences.add(ofFee.get());
+            comparison.compareWith("the unchanged network", "unchanged", comparison.baseline.run(interruption));
+        } else if (request.source() instanceof RecordSource record) {
             comparison.compare(record.run());
         } else if (request.source() instanceof RecordingSource recording && !request.isChanged()) {
             if (recording.isPartial()) {
@@ -75,16 +80,9 @@ public final class SavedComparison {
                         "the live run", "live run", recording.model().live());
             }
         } else {
-            comparison.compareWith(
-                    "the model without any change",
-                    "unchanged",
-                    Span.runBeside(now, request.unchangedFor(comparison.end()), interruption));
+            comparison.compareWith("the model without any change", "unchanged", comparison.baseline.run(interruption));
         }
         return comparison::addTo;
-    }
-
-    private Duration end() {
-        return Duration.ofNanos(now.virtualNanos());
     }
 
     private void compareWith(String name, String heading, RunResult other) {
@@ -106,9 +104,9 @@ public final class SavedComparison {
         boolean isSame = saved.record().digest().equals(now.digest());
         Optional<RunResult> unchanged = Optional.empty();
         Digest digest = new Digest(); // the result of an evaluation has no checkpoints
-        if (!span.suits(now)) {
-            unchanged =
-                    Optional.of(ScenarioRun.evaluate(request.unchangedFor(end()).until(end()), digest, interruption));
+        if (!baseline.accepts(span)) {
+            unchanged = Optional.of(
+                    ScenarioRun.evaluate(Baseline.scenarioOf(baseline.withSameEnd()), digest, interruption));
             compareWith("the saved scenario", "unchanged", unchanged.get());
         } else if (!isSame && isCorrected && request.isChanged()) {
             compareWithRecord(Results.of(ScenarioRun.evaluate(saved.scenario(), interruption)), span);
@@ -197,7 +195,9 @@ public final class SavedComparison {
 
     /** The options by which the user has changed the saved run. Another end applies to both compared runs. */
     private List<String> changingOptions() {
+        List<Edit> shared = baseline.sharedEdits();
         Stream<String> ofEdits = request.edits().stream()
+                .filter(edit -> !shared.contains(edit))
                 .filter(edit -> edit.author() == Edit.Author.USER && !RunLength.isSetBy(edit))
                 .map(edit -> edit.given().option().equals(Edit.SET)
                         ? Edit.SET + " " + edit.path()

@@ -18,26 +18,20 @@ public record Span(long nanos) {
         return new Span(run.virtualNanos());
     }
 
-    /** Runs an unchanged scenario for the comparison with a changed run. */
+    /** Runs an unchanged scenario for the comparison with a changed run: to its own end, or to the changed run's end if that is later. */
     public static RunResult runBeside(RunResult changed, Scenario unchanged, TraceSink listener) {
-        return Optional.of(unchanged)
-                .filter(any -> endsByItself(changed))
-                .map(whole -> ScenarioRun.evaluate(whole, listener))
-                .filter(whole -> of(whole).suits(changed))
-                .orElseGet(() ->
-                        ScenarioRun.evaluate(unchanged.until(Duration.ofNanos(changed.virtualNanos())), listener));
+        RunResult whole = ScenarioRun.evaluate(unchanged, listener);
+        return of(whole).covers(changed)
+                ? whole
+                : ScenarioRun.evaluate(unchanged.until(Duration.ofNanos(changed.virtualNanos())), listener);
     }
 
-    /** Whether a run of this span needs no other end. If the changed run has simply finished its work sooner, cutting the slower run would hide its cost. */
-    boolean suits(RunResult changed) {
-        return isLike(of(changed)) || endsByItself(changed) && nanos > changed.virtualNanos();
+    /** Whether this span lasts at least as long as a run. */
+    boolean covers(RunResult run) {
+        return nanos >= run.virtualNanos() - ROUNDING_NANOS;
     }
 
-    private static boolean endsByItself(RunResult run) {
-        return run.scenario().stop().at().isEmpty();
-    }
-
-    private boolean isLike(Span other) {
+    boolean isLike(Span other) {
         return Math.abs(nanos - other.nanos) <= ROUNDING_NANOS;
     }
 

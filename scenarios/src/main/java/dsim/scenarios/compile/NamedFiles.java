@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads the data files that a scenario names, such as measured latencies or the prices of a feed. */
-final class NamedFiles {
+public final class NamedFiles {
 
     private NamedFiles() {}
 
@@ -44,7 +44,7 @@ final class NamedFiles {
     }
 
     /** The path of a file from the working directory: beside the scenario that names it if it is there, or else as given. */
-    static String path(String file, Source scenario, ResourceLoader files) {
+    private static String path(String file, Source scenario, ResourceLoader files) {
         String beside = scenario.kind() == Source.Kind.FILE ? ScenarioTree.beside(scenario.name(), file) : file;
         return exists(beside, files) ? beside : file;
     }
@@ -95,6 +95,24 @@ final class NamedFiles {
                         .read(value, Scope.ofCommandLine(new Diagnostics()))
                         .isEmpty()
                 && (!text.contains(",") || exists(path(text, value.place().origin(), files), files));
+    }
+
+    /** Replaces each file of latencies in a written scenario by the values at the same place of the resolved scenario. */
+    public static void copyLatencies(Tree resolved, Tree written) {
+        if (resolved instanceof Tree.Listing from && written instanceof Tree.Listing to) {
+            for (int i = 0; i < Math.min(from.items().size(), to.items().size()); i++) {
+                copyLatencies(from.items().get(i), to.items().get(i));
+            }
+        } else if (resolved instanceof Tree.Mapping from && written instanceof Tree.Mapping to) {
+            if (to.text("dist").equals(Optional.of("empirical"))) {
+                to.entries().clear();
+                to.entries().putAll(from.copy().entries());
+            } else {
+                to.entries()
+                        .forEach((key, entry) ->
+                                from.value(key).ifPresent(value -> copyLatencies(value, entry.value())));
+            }
+        }
     }
 
     /** Copies the included tables to the scenario as it was written, so that this scenario can be saved in any directory. */

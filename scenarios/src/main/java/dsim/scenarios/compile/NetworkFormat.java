@@ -25,7 +25,7 @@ import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.schema.VariantType;
-import dsim.scenarios.yaml.ResourceLoader;
+import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.Encoding;
@@ -283,8 +283,14 @@ final class NetworkFormat {
     }
 
     private static Optional<Latency> empirical(Values given, Tree.Mapping mapping, Scope scope) {
-        Optional<ImmutableList<Duration>> measured = given.get(MEASURED);
         Optional<String> file = given.get(FILE);
+        Optional<ImmutableList<Duration>> measured =
+                overridesValues(FILE, mapping) ? Optional.empty() : given.get(MEASURED);
+        if (file.isEmpty() && overridesValues(COLUMN, mapping)) {
+            return scope.refuse(
+                    mapping.keyPlace(COLUMN.name()),
+                    "this latency lists its values: to read another column, also set 'file'");
+        }
         if (measured.isPresent() == file.isPresent()) {
             return scope.refuse(mapping.place(), "an empirical latency needs either 'values' or 'file'");
         }
@@ -294,6 +300,12 @@ final class NetworkFormat {
             measured.ifPresent(values -> include(values, place, mapping));
         }
         return measured.map(Latency::empirical);
+    }
+
+    /** Whether the command line sets a key of a latency whose values are listed in the scenario, as in a saved run. */
+    private static boolean overridesValues(Parameter<?> key, Tree.Mapping latency) {
+        return latency.valuePlace(key.name()).origin().kind() != Source.Kind.FILE
+                && latency.valuePlace(MEASURED.name()).origin().kind() == Source.Kind.FILE;
     }
 
     /** Replaces the file name by the content of the file, so that a replay does not need the file. */
@@ -317,22 +329,5 @@ final class NetworkFormat {
             table.remark().ifPresent(remark -> scope.diagnostics().warning(place, "read " + remark));
             return table.values();
         });
-    }
-
-    /** Gives the files of latencies in a scenario their paths, so that it can be saved in the working directory. */
-    static void resolveFiles(Tree tree, ResourceLoader files) {
-        if (tree instanceof Tree.Listing list) {
-            list.items().forEach(item -> resolveFiles(item, files));
-        } else if (tree instanceof Tree.Mapping mapping) {
-            Optional<String> file = mapping.text(FILE.name());
-            if (file.isPresent() && mapping.text("dist").equals(Optional.of("empirical"))) {
-                SourceRange place = mapping.valuePlace(FILE.name());
-                mapping.put(
-                        FILE.name(),
-                        place,
-                        new Tree.Leaf(place, NamedFiles.path(file.get(), place.origin(), files), true));
-            }
-            mapping.entries().values().forEach(entry -> resolveFiles(entry.value(), files));
-        }
     }
 }

@@ -9,6 +9,7 @@ import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
+import dsim.fault.plan.Targets;
 import dsim.scenarios.diagram.GroupPicture;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceSink;
@@ -55,7 +56,7 @@ public record Placement(ImmutableSet<String> local, ImmutableMap<String, String>
         for (FaultSchedule.Entry entry : ImmutableList.sortedCopyOf(
                 Comparator.comparing(FaultSchedule.Entry::at), scenario.faults().entries())) {
             List<Address> nodes = namedNodes(entry, lastCrashed);
-            if (entry.fault().kind() == FaultKind.CRASH) {
+            if (entry.fault().kind() == FaultKind.CRASH && Targets.setsLastCrashed(entry)) {
                 lastCrashed = nodes;
             }
             if (nodes.stream().anyMatch(isWanted)) {

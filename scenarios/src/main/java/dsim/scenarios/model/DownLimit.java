@@ -19,10 +19,12 @@ import java.util.List;
 /** Removes the crashes of a storm that would take down more nodes of an algorithm than it tolerates. Planned crashes count too. */
 final class DownLimit {
 
-    private record Outage(long from, long to, long nodes) {
+    private record Outage(long from, long to, long nodes, boolean isAdded) {
 
-        boolean overlaps(Outage other) {
-            return to >= other.from && other.to >= from;
+        /** An added crash must not change the past, so it does not count against a crash that begins before it. */
+        boolean competesWith(Outage other) {
+            long lastRelevantBegin = other.isAdded ? from : to;
+            return other.from <= lastRelevantBegin && other.to >= from;
         }
     }
 
@@ -64,7 +66,7 @@ final class DownLimit {
             Outage outage = outage(crash);
             long down = outage.nodes()
                     + outages.stream()
-                            .filter(outage::overlaps)
+                            .filter(outage::competesWith)
                             .mapToLong(Outage::nodes)
                             .sum();
             if (down <= tolerance.downAtOnce()
@@ -94,7 +96,8 @@ final class DownLimit {
         return new Outage(
                 entry.at().toNanos(),
                 LongMath.saturatedAdd(end(entry), tolerance.repair().toNanos()),
-                hit);
+                hit,
+                entry.isAdded());
     }
 
     private long end(Entry fault) {

@@ -2,6 +2,7 @@ package dsim.scenarios.model;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.Deployment;
@@ -185,14 +186,16 @@ public record Scenario(
         }
         Chaos random = chaos.get();
         FaultSchedule drawn = random.draw(seed);
+        FaultSchedule own =
+                new FaultSchedule(ImmutableList.copyOf(Iterables.filter(faults.entries(), fault -> !fault.isAdded())));
         if (random.edition() == 1 && random.isStorm()) {
-            drawn = FirstEditionStorm.beside(faults, drawn);
+            drawn = FirstEditionStorm.beside(own, drawn);
         } else if (random.keepsToAssumptions()) {
             drawn = DownLimit.applyAll(this, drawn);
         }
         // Without planned faults, there is nothing to give way to, and the end of the random faults is simply the calm.
         boolean givesWay = random.edition() > 1 && !faults.entries().isEmpty();
-        if (givesWay && random.isStorm()) {
+        if (givesWay && random.isStorm() && !own.entries().isEmpty()) {
             drawn = Storm.sometimesWithoutCrashes(drawn, seed);
         }
         return with(

@@ -3,9 +3,9 @@ package dsim.scenarios.request;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
-import dsim.fault.Target;
+import dsim.fault.plan.Targets;
+import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Postponement;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.model.PlannedAction;
@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How the faults of the command line fit into the plan of a scenario. */
@@ -47,17 +48,36 @@ public final class FaultPlan {
                         + faults(written).size() + "]={...}'");
     }
 
+    /** The edits that mark the last faults of a scenario as added, where these faults would otherwise change its storm or its plan. */
+    static List<Edit> marksOfAdded(Scenario scenario, int added) {
+        List<FaultSchedule.Entry> all = scenario.faults().entries();
+        List<FaultSchedule.Entry> own = all.subList(0, Math.max(0, all.size() - added));
+        return IntStream.range(own.size(), all.size())
+                .filter(i -> scenario.hasStorm() || interruptsOutage(all.get(i), own))
+                .mapToObj(i -> Edit.ofDsim("faults[" + i + "].added=true"))
+                .toList();
+    }
+
+    /** Whether a crash that ends by itself may come between a planned crash and a fault that refers to the planned crash. */
+    private static boolean interruptsOutage(FaultSchedule.Entry added, List<FaultSchedule.Entry> plan) {
+        boolean followsCrash = plan.stream()
+                .filter(Targets::setsLastCrashed)
+                .anyMatch(crash -> crash.at().compareTo(added.at()) <= 0);
+        boolean precedesUse = plan.stream()
+                .filter(fault -> Targets.usesLastCrashed(fault.fault()))
+                .anyMatch(use -> use.when().isPresent() || use.at().compareTo(added.at()) > 0);
+        return Targets.setsLastCrashed(added) && added.lasting().isPresent() && followsCrash && precedesUse;
+    }
+
     /** Says that an added crash has become the target of a planned fault, because it is the last crash before that fault. */
     static Optional<String> redirected(Scenario scenario, int ownFaults) {
         List<FaultSchedule.Entry> all = scenario.faults().entries();
         Optional<FaultSchedule.Entry> addedCrash = Optional.empty();
         for (FaultSchedule.Entry entry :
                 ImmutableList.sortedCopyOf(Comparator.comparing(FaultSchedule.Entry::at), all)) {
-            if (entry.fault().kind().takesDown()) {
+            if (Targets.setsLastCrashed(entry)) {
                 addedCrash = Optional.of(entry).filter(crash -> all.indexOf(crash) >= ownFaults);
-            } else if (addedCrash.isPresent()
-                    && entry.fault() instanceof Fault.OfNodes fault
-                    && fault.nodes() instanceof Target.LastCrashed) {
+            } else if (addedCrash.isPresent() && Targets.usesLastCrashed(entry.fault())) {
                 return Optional.of("the scenario's own fault '" + entry.text() + "' at " + text(entry.at())
                         + " now refers to your '" + addedCrash.get().text()
                         + "'. To run only your faults, add --set 'faults=[]'");

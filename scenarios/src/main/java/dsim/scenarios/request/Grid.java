@@ -40,7 +40,7 @@ public record Grid(Request request, ImmutableList<Setting> settings) {
         Request withParameters = base.with(Setting.fixed(parameters));
         List<Setting> shortSettings = ShortSettings.of(workspace, withParameters, shortOptions);
         return new Grid(
-                withParameters.with(Setting.fixed(shortSettings)).lengthened(),
+                Fitting.of(withParameters.with(Setting.fixed(shortSettings))),
                 ImmutableList.copyOf(Iterables.concat(shortSettings, parameters)));
     }
 
@@ -58,9 +58,12 @@ public record Grid(Request request, ImmutableList<Setting> settings) {
 
     /** The values that override the scenario file in all runs. If the points set the end, the cut of a saved run no longer applies. */
     public ImmutableList<Fact> facts(Map<String, String> anyPoint) {
-        boolean replacesCut = !at(anyPoint).end().equals(request.end());
+        Request point = at(anyPoint);
+        boolean replacesCut = !point.end().equals(request.end());
         return request.unchanged().with(request.edits()).withEnd(request.until()).facts().stream()
                 .filter(fact -> !(replacesCut && fact.key().equals("stop.at")))
+                .filter(fact -> !RandomWindow.BOUNDS.contains(fact.key())
+                        || point.facts().contains(fact))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -103,7 +106,8 @@ public record Grid(Request request, ImmutableList<Setting> settings) {
     public Request at(Map<String, String> values) {
         List<Edit> edits = Lists.newArrayList(Edit.ofDsim("sweep="));
         values.forEach((path, value) -> edits.addAll(edits(path, value)));
-        return request.with(edits).withSeed(Optional.of("1"));
+        Request asked = request.keeping(edit -> edit.author() == Edit.Author.USER);
+        return Fitting.of(asked.with(edits).withSeed(Optional.of("1")));
     }
 
     private List<Edit> edits(String path, String value) {

@@ -22,6 +22,8 @@ import dsim.scenarios.yaml.YamlText;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Works out the history of a record that does not store it, from the record's list of changes and the scenario that it was made from. */
 final class InferredHistory {
@@ -46,7 +48,13 @@ final class InferredHistory {
                             Overrides.none()
                                     .with(edits)
                                     .withSeed(scenario.seed().text()));
-            if (reading.definition().equals(run.reading().definition())) {
+            ParseResult unmigrated = RecordedRun.readIn(
+                    run.directory(), workspace, file, run.stored().definition());
+            boolean isSame = Stream.of(run.reading(), unmigrated)
+                    .map(ParseResult::definition)
+                    .filter(Optional::isPresent)
+                    .anyMatch(reading.definition()::equals);
+            if (isSame) {
                 Tree.Mapping original =
                         ScenarioReader.merged(file, files, Overrides.none()).orElseThrow();
                 return new EditHistory(
@@ -65,7 +73,7 @@ final class InferredHistory {
             boolean isUsersEnd = TreePath.contains("stop", path)
                     && edits.stream().noneMatch(edit -> edit.path().startsWith("faults["));
             if (run.record().plan().until().isEmpty() || !path.equals("stop.at")) {
-                edits.add(isUsersEnd ? Edit.set(setting) : Edit.ofDsim(setting));
+                edits.add(isUsersEnd || RandomWindow.BOUNDS.contains(path) ? Edit.set(setting) : Edit.ofDsim(setting));
             }
         });
         return ImmutableList.copyOf(edits);

@@ -2,6 +2,7 @@ package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.NamedFiles;
 import dsim.scenarios.compile.ProgramPaths;
 import dsim.scenarios.compile.SetAside;
 import dsim.scenarios.model.Scenario;
@@ -13,7 +14,11 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.stored.EditHistory;
 import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.ResolvedText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.TreeDifference;
+import dsim.scenarios.yaml.TreePath;
 import dsim.scenarios.yaml.YamlText;
 import dsim.trace.TraceSink;
 import java.nio.file.Path;
@@ -40,11 +45,26 @@ public final class RecordSource extends SavedSource {
         }
         EditHistory found = run().stored().history().orElseGet(() -> InferredHistory.of(workspace, run()));
 
-        boolean isFaithful = RecordedRun.readIn(run().directory(), workspace, file(), found.written())
+        String written = YamlText.mapping(found.written()).map(this::completed).orElseGet(this::definition);
+        boolean isFaithful = RecordedRun.readIn(run().directory(), workspace, file(), written)
                 .definition()
                 .equals(Optional.of(definition()));
-        String text = isFaithful ? found.written() : definition();
+        String text = isFaithful ? written : definition();
         return new EditHistory(found.edits(), scenario().hasPrograms() ? withPathsFromHere(text) : text);
+    }
+
+    /** Gives the written scenario what only the definition has: the latencies from files, and the values that a migration has added. */
+    private String completed(Tree.Mapping written) {
+        String stored = run().stored().definition();
+        Tree.Mapping migrated =
+                YamlText.mapping(run().stored().origin().definition(stored)).orElseThrow();
+        NamedFiles.copyLatencies(migrated, written);
+        for (TreeDifference added :
+                TreeDifference.between(migrated, YamlText.mapping(stored).orElseThrow())) {
+            TreePath.parse(added.path(), written.place())
+                    .ifPresent(path -> path.put(written, added.found(), new Diagnostics()));
+        }
+        return ResolvedText.compact(written);
     }
 
     private String withPathsFromHere(String text) {

@@ -1,6 +1,7 @@
 package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
 import dsim.scenarios.compile.Changes;
@@ -14,10 +15,12 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.InputFile;
 import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +41,16 @@ public record Request(RequestReader reader, RunSource source, Overrides override
     }
 
     public Request with(List<Edit> further) {
-        return new Request(reader, source, overrides.with(further), until);
+        List<Edit> releases = RandomWindow.releases(allEdits(), further);
+        return new Request(reader, source, overrides.with(releases).with(further), until);
+    }
+
+    /** This request with only some of this command's edits. */
+    Request keeping(Predicate<Edit> isKept) {
+        Overrides none =
+                new Overrides(ImmutableList.of(), overrides.seed(), overrides.environment(), overrides.isProlonged());
+        return new Request(reader, source, none, until)
+                .with(edits().stream().filter(isKept).toList());
     }
 
     public Request with(Edit further) {
@@ -63,26 +75,25 @@ public record Request(RequestReader reader, RunSource source, Overrides override
     }
 
     /**
-     * The unchanged scenario, to be compared with a run of this request that has ended at a time. It gets this request's edits of the end,
-     * because random faults and requests spread over the whole run.
+     * This request, to be compared with a changed run that has ended at a time. It gets the changed run's edits of the end if they are valid
+     * here, because repeated requests go on to the end.
      */
-    public Scenario unchangedFor(Duration end) {
-        Request same = unchanged().withEnd(Optional.of(FaultPlan.text(end)));
-        List<Edit> ofEnd = edits().stream().filter(RunLength::isSetBy).toList();
-        return same.with(ofEnd).read().scenario().orElseGet(() -> same.read().orThrow());
+    public Request withEndOf(Request changed, Duration end) {
+        Request same = withEnd(Optional.of(FaultPlan.text(end)));
+        Request edited = same;
+        for (Edit edit : Iterables.filter(changed.edits(), RunLength::isSetBy)) {
+            edited = edit.author() == Edit.Author.USER ? edited.with(edit) : Fitting.withMovedEnd(edited, edit);
+        }
+        return edited.read().scenario().isPresent() ? edited : same;
+    }
+
+    /** Whether the user has chosen the end in this command. */
+    public boolean setsEnd() {
+        return until.isPresent() || RunLength.isSetByUser(edits());
     }
 
     public boolean isChanged() {
         return !edits().isEmpty() || overrides.seed().isPresent() || until.isPresent();
-    }
-
-    /** This request with enough time after its added faults. See {@link RunLength}. */
-    Request lengthened() {
-        return addsFaults()
-                ? RunLength.laterEnd(tree(), source.edits(), edits())
-                        .map(this::with)
-                        .orElse(this)
-                : this;
     }
 
     /** Whether dsim has chosen the end of the run, because short options add faults. */
@@ -147,7 +158,8 @@ public record Request(RequestReader reader, RunSource source, Overrides override
         boolean hasNewEnd = edits().stream().anyMatch(RunLength::isSetBy);
         Stream<Edit> earlier = source.edits().stream()
                 .filter(edit -> !(hasNewEnd && edit.author() == Edit.Author.DSIM && RunLength.isSetBy(edit)));
-        return Stream.concat(earlier, edits().stream()).collect(ImmutableList.toImmutableList());
+        return RandomWindow.withoutOutdatedPins(
+                Stream.concat(earlier, edits().stream()).toList());
     }
 
     /** The seed that overrides the file's seed: {@code --seed}, or {@code DSIM_SEED} unless an edit sets a seed. */
@@ -160,13 +172,17 @@ public record Request(RequestReader reader, RunSource source, Overrides override
 
     /** All values that override the scenario file, for the header of a report. */
     public ImmutableList<Fact> facts() {
+        List<Edit> edits = new ArrayList<>(allEdits());
+        // The cut is listed as 'stop.at'. Unlike the cut, that setting would move the random faults.
+        end().ifPresent(cut -> edits.addAll(Fitting.pins(this, RunLength.endAt(cut))));
         Map<String, Fact> byPath = new LinkedHashMap<>();
-        for (Edit edit : allEdits()) {
-            byPath.put(edit.path(), Facts.fact(edit.path(), edit.text().isEmpty() ? Changes.REMOVED : edit.text()));
-        }
+        ListedChanges.of(edits, this).forEach((path, value) -> byPath.put(path, Facts.fact(path, value)));
         String label = overrides.seed().isPresent() ? "seed" : "seed (" + Overrides.SEED_VARIABLE + ")";
         seed().ifPresent(seed -> byPath.put("seed", new Fact("seed", label, seed)));
-        endText().ifPresent(end -> byPath.put("stop.at", Facts.fact("stop.at", end)));
+        endText().ifPresent(end -> {
+            byPath.remove("stop.at"); // the cut comes last, because it overrides every other end
+            byPath.put("stop.at", Facts.fact("stop.at", end));
+        });
         return ImmutableList.copyOf(byPath.values());
     }
 

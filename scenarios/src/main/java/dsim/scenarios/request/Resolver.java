@@ -162,6 +162,11 @@ public final class Resolver {
         if (request.source() instanceof SavedSource saved && !request.isChanged()) {
             return saved;
         }
+        return simulate(request);
+    }
+
+    /** The simulation of a request. For a recording, this is its model. */
+    public RepeatableRun simulate(Request request) {
         ParseResult reading = request.valid();
         Scenario scenario = request.scenario(reading);
         if (scenario.hasPrograms() && !isYaml(request.name())) {

@@ -59,10 +59,7 @@ public final class RunLength {
 
     /** The edit that moves each time of a scenario's {@code stop}; empty if the end has no valid time. */
     public static Optional<Edit> movedEnd(Tree.Mapping stop, UnaryOperator<Duration> move) {
-        String key = Stream.of("at", "done-between")
-                .filter(each -> stop.value(each).isPresent())
-                .findFirst()
-                .orElse("at-least");
+        String key = keyOfEnd(stop);
         try {
             return Optional.of(Edit.ofDsim(Splitter.on("..")
                     .trimResults()
@@ -72,6 +69,33 @@ public final class RunLength {
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
         }
+    }
+
+    private static String keyOfEnd(Tree.Mapping stop) {
+        return Stream.of("at", "done-between")
+                .filter(key -> stop.value(key).isPresent())
+                .findFirst()
+                .orElse("at-least");
+    }
+
+    /** Whether the earliest end that a scenario states is valid, and lies before a time. */
+    static boolean mayEndBefore(Tree.Mapping scenario, Duration time) {
+        if (!(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)) {
+            return false;
+        }
+        String earliest = Splitter.on("..")
+                .trimResults()
+                .splitToList(stop.text(keyOfEnd(stop)).orElse(""))
+                .get(0);
+        try {
+            return ValueTypes.DURATION.parse(earliest).compareTo(time) < 0;
+        } catch (IllegalArgumentException e) {
+            return false; // compiling the scenario reports an invalid end
+        }
+    }
+
+    static Edit endAt(Duration time) {
+        return Edit.ofDsim("stop.at=" + FaultPlan.text(time));
     }
 
     private static Duration endOfFaults(List<Edit> edits) {

@@ -70,7 +70,8 @@ public final class SettingGuess {
         ImmutableList<String> words = workspace.inputs().arguments();
         for (Edit edit : request.edits()) {
             if (edit.given().equals(new Edit.Given(Edit.SET, edit.toString()))
-                    && !edit.path().contains(".")) {
+                    && edit.path().matches("[\\w-]+")
+                    && !edit.text().isEmpty()) {
                 Optional<List<String>> whole = arguments(request.unchanged(), edit.path(), edit.text(), false);
                 words = whole.isPresent() ? Inputs.replacing(words, edit.given(), whole.get()) : words;
             }

@@ -124,6 +124,11 @@ public record Origin(
         return new Build("0.13.0", "").isLaterThan(build);
     }
 
+    /** Whether the file is of a release in which an added fault could change the random faults, or take a planned restart. */
+    public boolean predatesKeptFaults() {
+        return new Build("0.14.0", "").isLaterThan(build);
+    }
+
     /** Whether the file is of a release in which live runs ignored the offsets of a scenario's clocks. */
     public boolean predatesLiveOffsets() {
         return revisions.getOrDefault("dsim", 0) <= WITHOUT_LIVE_OFFSETS;

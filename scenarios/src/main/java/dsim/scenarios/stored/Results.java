@@ -138,6 +138,15 @@ public record Results(ImmutableMap<Key, Object> values) {
                 : Value.of(get(key));
     }
 
+    /** The result of a check as a word, or no value if the run lacks the check. A check that has tested nothing has not passed. */
+    public Value resultOf(Key check) {
+        if (!(get(check) instanceof Boolean holds)) {
+            return Value.NONE;
+        }
+        boolean isVacuous = get(new Key(CHECKS, check.name(), "vacuous")).equals(true);
+        return Value.of(isVacuous ? "vacuous" : holds ? "passed" : "failed");
+    }
+
     /** The values of these results that a later run lacks, or has otherwise. */
     public ImmutableList<Key> changedIn(Results later) {
         return values.keySet().stream()

@@ -74,9 +74,14 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
         return new StoredRecord(text, fields, Origin.parse(fields, FORMAT));
     }
 
+    /** The scenario as it is stored, before any migration. */
+    public String definition() {
+        return String.valueOf(fields.get("definition"));
+    }
+
     /** Whether the record is of a release that had only the simple model of TCP. */
     public boolean predatesTcpModels() {
-        return DefinitionMigration.lacks(String.valueOf(fields.get("definition")), "network", "tcp");
+        return DefinitionMigration.lacks(definition(), "network", "tcp");
     }
 
     /** What the command line had changed in the scenario; empty if the record is of a release that did not store this. */
@@ -120,6 +125,6 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
 
     /** Whether the record has random faults, and is of a release up to 0.7.0. */
     public boolean predatesChaosEditions() {
-        return DefinitionMigration.lacks(String.valueOf(fields.get("definition")), "chaos", "edition");
+        return DefinitionMigration.lacks(definition(), "chaos", "edition");
     }
 }

@@ -74,6 +74,10 @@ class WhatIfLawsTest {
         "--crash p1@30s+2s, --set stop.at=35s",
         "--crash p1@30s+2s --until 50s, --crash p2@45s",
         "--set stop.at=60s, --crash p2@45s",
+        "--set chaos={} --crash p1@30s+2s, --crash p2@45s",
+        "--set chaos={} --crash p1@30s+2s, --set stop.at=35s",
+        "--set chaos.storm=true, --crash p1@30s+2s",
+        "--until 100s, --set faults[0].at=60s",
         "--nodes 4 --loss 5%, --latency 100ms",
         "--set network={}, --set network.preset=wan",
     })
@@ -247,20 +251,24 @@ class WhatIfLawsTest {
 
         JsonNode changed = dsim().json("run saved --set stop.max-events=100");
 
-        JsonNode unchanged = dsim().json("run bully-leader-crash --until " + changed.get("virtualNanos") + "ns");
+        JsonNode unchanged = dsim().json("run bully-leader-crash");
         assertEquals(unchanged.get("verdict"), changed.at("/comparison/0/saved"));
         assertNotEquals(unchanged.get("verdict"), changed.get("verdict"));
     }
 
     /** The playground takes its unchanged run from this method. */
     @ParameterizedTest
-    @CsvSource({"election-under-loss, 20", "election-under-loss, 100", "gcd-birthday-election, 100"})
-    void theRunBesideAChangedRunHasItsEnd(String name, long seconds) {
+    @CsvSource({
+        "election-under-loss, 20, ''",
+        "election-under-loss, 100, --until 100s",
+        "gcd-birthday-election, 100, --until 100s"
+    })
+    void theRunBesideAChangedRunIsProlongedButNeverCut(String name, long seconds, String end) {
         RunResult changed =
                 ScenarioRun.evaluate(scenario(name).withSeed(Seed.of(7)).until(Duration.ofSeconds(seconds)));
 
         RunResult unchanged = Span.runBeside(changed, scenario(name), event -> {});
 
-        assertEquals(dsim().digest("run " + name + " --until " + seconds + "s"), unchanged.digest());
+        assertEquals(dsim().digest("run " + name + " " + end), unchanged.digest());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the nodes that the faults of one run aim at, so that the simulator and a live run hit the same nodes. */
 public final class Targets {
@@ -27,7 +28,32 @@ public final class Targets {
 
     /** Notes the nodes that a fault has taken down. {@link Target.LastCrashed} means the last planned crash. */
     public void onCrash(FaultSchedule.Entry fault, List<Address> nodes) {
-        lastCrashed = nodes.isEmpty() || fault.isRandom() ? lastCrashed : nodes;
+        lastCrashed = !nodes.isEmpty() && setsLastCrashed(fault) ? nodes : lastCrashed;
+    }
+
+    /** Whether {@link Target.LastCrashed} refers to the nodes of a fault once the fault has begun. */
+    public static boolean setsLastCrashed(FaultSchedule.Entry fault) {
+        boolean isAddedOutage = fault.isAdded() && fault.lasting().isPresent();
+        return fault.fault().kind().takesDown() && !fault.isRandom() && !isAddedOutage;
+    }
+
+    /** Whether a fault aims at {@link Target.LastCrashed}, or at some of these nodes. */
+    public static boolean usesLastCrashed(Fault fault) {
+        return leavesOf(fault).anyMatch(target -> target instanceof Target.LastCrashed);
+    }
+
+    /** The names and roles from which a fault chooses its nodes. */
+    static Stream<Target> leavesOf(Fault fault) {
+        return of(fault).stream().flatMap(Targets::leaves);
+    }
+
+    private static Stream<Target> leaves(Target target) {
+        if (target instanceof Target.Union union) {
+            return union.parts().stream().flatMap(Targets::leaves);
+        } else if (target instanceof Target.Pick pick) {
+            return leaves(pick.of());
+        }
+        return target instanceof Target.Share share ? leaves(share.of()) : Stream.of(target);
     }
 
     /** The nodes that hold a role now. */

@@ -101,15 +101,12 @@ public final class WaitingFaults {
             return false;
         }
         Fault fault = entry.fault();
-        List<Target> named =
-                Targets.of(fault).stream().flatMap(WaitingFaults::leaves).toList();
-        boolean followsWaitingFault = named.contains(new Target.LastCrashed())
-                ? waitingBefore(entry)
-                        .anyMatch(earlier -> earlier.fault().kind().takesDown())
+        boolean followsWaitingFault = Targets.usesLastCrashed(fault)
+                ? waitingBefore(entry).anyMatch(Targets::setsLastCrashed)
                 : !waitingToBeEndedBy(entry).isEmpty() && !endsFaultInForce(entry);
         return followsWaitingFault
                 || overtaken.contains(entry)
-                || !entry.mayBeIdle() && named.stream().anyMatch(this::isUnsettledRole);
+                || !entry.mayBeIdle() && Targets.leavesOf(fault).anyMatch(this::isUnsettledRole);
     }
 
     /** A deposed leader that a random fault has cut off still claims the role, but the plan means only one leader. */
@@ -119,14 +116,5 @@ public final class WaitingFaults {
         }
         int count = targets.holdersOf(role.role()).size();
         return count == 0 || count > 1 && role.role().equals("leader");
-    }
-
-    private static Stream<Target> leaves(Target target) {
-        if (target instanceof Target.Union union) {
-            return union.parts().stream().flatMap(WaitingFaults::leaves);
-        } else if (target instanceof Target.Pick pick) {
-            return leaves(pick.of());
-        }
-        return target instanceof Target.Share share ? leaves(share.of()) : Stream.of(target);
     }
 }

@@ -28,6 +28,7 @@ import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.request.RandomWindow;
 import dsim.scenarios.request.RunLength;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
@@ -179,8 +180,15 @@ public final class PageSimulator {
             if (outageKey(added).isPresent()) {
                 faults = withNamedNodes(parsed);
             }
+            if (parsed.orThrow().hasStorm() && added instanceof Tree.Mapping fault) {
+                fault.put("added", fault.place(), ScenarioDraft.value("true"));
+            }
             faults.add(added);
-            laterEnd(parsed.orThrow(), base, added).ifPresent(end -> settings.put(end.path(), end.text()));
+            laterEnd(parsed.orThrow(), base, added).ifPresent(end -> {
+                settings.put(end.path(), end.text());
+                RandomWindow.pins(parsed.orThrow(), draft.with(end.path(), end.text()))
+                        .forEach(pin -> settings.put(pin.path(), pin.text()));
+            });
             edited = draft.withList(FAULTS, faults);
         } else if (how.equals(FAULTS + "-")) {
             faults.remove(Integer.parseInt(value));

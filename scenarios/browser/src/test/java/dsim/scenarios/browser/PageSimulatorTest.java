@@ -74,6 +74,19 @@ class PageSimulatorTest {
         assertEquals(end, edited.contains("stop.at") ? field("stop.at", edited) : "");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{storm: true}"})
+    void aFaultAtTheEndKeepsTheRandomFaults(String chaos) {
+        String yaml =
+                "{stop: {at: 30s}, nodes: {p: {run: bully, count: 3}}, expect: [{finally: leader-agreed}], chaos: "
+                        + chaos + "}";
+
+        String edited = PageSimulator.edit("test", yaml, yaml, "faults+", "{at: 30s, crash: p2}");
+
+        assertEquals("15s", field("chaos.to", edited));
+        assertEquals(chaos.contains("storm"), field("faults", edited).contains("added: true"));
+    }
+
     private static String field(String name, String json) {
         return Pattern.compile('"' + name + "\": ?\"(.*?)\"")
                 .matcher(json)

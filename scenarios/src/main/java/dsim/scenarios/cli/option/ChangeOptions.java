@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ShortOption;
@@ -63,13 +64,29 @@ public final class ChangeOptions {
 
     /** Like {@link #applyTo}, for a sweep. */
     public Grid grid(Console console, Request unchanged) {
+        return shortForms(console, withSet(unchanged));
+    }
+
+    /** Adds only the values of {@code --set}. */
+    public Request withSet(Request unchanged) {
+        return unchanged.with(set.edits());
+    }
+
+    /** Adds the short options and the parameters to a request that has all other edits. */
+    public Grid shortForms(Console console, Request base) {
         CommandLine line = Objects.requireNonNull(command).commandLine();
-        Request base = unchanged.with(set.edits());
         List<Setting> parameters = ParameterOptions.givenTo(line).isEmpty()
                 ? List.of()
                 : new ParameterOptions(console, base.tree())
                         .read(line, Spellings.has(line.getCommandSpec(), Edit.VARY));
         return Grid.of(console, base, parameters, given());
+    }
+
+    /** Adapts suggested options to a command. In {@code diff} of one run, {@code --set} would change both sides. */
+    static List<String> asChange(CommandSpec command, List<String> options) {
+        boolean comparesOneRun = Spellings.has(command, "--change")
+                && command.positionalParameters().get(0).originalStringValues().size() == 1;
+        return Lists.transform(options, word -> comparesOneRun && word.equals(Edit.SET) ? "--change" : word);
     }
 
     /** Whether a command has these options. */

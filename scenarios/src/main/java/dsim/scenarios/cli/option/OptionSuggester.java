@@ -84,7 +84,7 @@ final class OptionSuggester {
             if (replacement.isEmpty()) {
                 return Optional.empty();
             }
-            mended.addAll(replacement.get());
+            mended.addAll(ChangeOptions.asChange(command, replacement.get()));
         }
         boolean isContradictory = Stream.of(ShortOption.LOSS, ShortOption.LATENCY)
                 .anyMatch(

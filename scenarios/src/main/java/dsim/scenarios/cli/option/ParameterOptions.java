@@ -159,11 +159,12 @@ final class ParameterOptions {
     }
 
     private ImmutableList<String> longForm(OptionSpec option, Predicate<String> isAlgorithm) {
-        return placesOf(option).stream()
+        List<String> words = placesOf(option).stream()
                 .filter(place -> isAlgorithm.test(place.algorithm()))
                 .flatMap(place -> Stream.of(
                         "--set", place.path() + "=" + yaml(place.parameter(), text(option, place.parameter()))))
-                .collect(ImmutableList.toImmutableList());
+                .toList();
+        return ImmutableList.copyOf(ChangeOptions.asChange(option.command(), words));
     }
 
     private Setting setting(OptionSpec option, boolean isSweep) {
