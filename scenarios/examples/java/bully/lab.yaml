@@ -2,7 +2,7 @@ question: Do the members agree on a new leader when theirs crashes?
 stop: {at: 20s}
 nodes:
   p:
-    java: "Bully.java {n} 5"
+    java: "Bully.java {n} {nn}"
     count: 5
     start: {every: 1s}
     watch:

@@ -66,17 +66,18 @@ final class ReachFormat {
     private ReachFormat() {}
 
     /** Reads the keys. Invalid entries are reported and left out. */
-    static Reach read(Tree.Mapping mapping, ImmutableMap<Address, Integer> nodes, Scope scope) {
+    static Reach read(GroupFormat.DeclaredGroup group, Scope scope) {
+        Tree.Mapping mapping = group.mapping();
         ImmutableListMultimap.Builder<Address, String> hosts = ImmutableListMultimap.builder();
         Map<Address, Integer> ports = new LinkedHashMap<>();
         for (Template host : HOST.read(mapping, scope).flatMap(given -> given).orElse(ImmutableList.of())) {
-            expand(host, mapping.valuePlace(HOST.name()), nodes, scope, (node, text) -> hosts.put(node, host(text)));
+            expand(host, mapping.valuePlace(HOST.name()), group, scope, (node, text) -> hosts.put(node, host(text)));
         }
         Set<List<Object>> taken = new HashSet<>();
         ImmutableListMultimap<Address, String> names = hosts.build();
         PORT.read(mapping, scope)
                 .flatMap(given -> given)
-                .ifPresent(port -> expand(port, mapping.valuePlace(PORT.name()), nodes, scope, (node, text) -> {
+                .ifPresent(port -> expand(port, mapping.valuePlace(PORT.name()), group, scope, (node, text) -> {
                     ports.put(node, ValueTypes.count(2, 65535).parse(text));
                     checkArgument(
                             taken.add(ImmutableList.of(names.get(node), text)),
@@ -177,14 +178,15 @@ final class ReachFormat {
     private static void expand(
             Template template,
             SourceRange place,
-            ImmutableMap<Address, Integer> nodes,
+            GroupFormat.DeclaredGroup group,
             Scope scope,
             BiConsumer<Address, String> to) {
         try {
             checkArgument(
                     ProgramFormat.hasPrograms(scope),
                     "hosts and ports are for programs, and no group has 'python' or 'java'");
-            nodes.forEach((node, number) -> to.accept(node, template.expand(node.host(), number)));
+            group.numbers(scope)
+                    .forEach((node, number) -> to.accept(node, template.expand(node.host(), number, group.fullSize())));
         } catch (IllegalArgumentException e) {
             scope.refuse(place, String.valueOf(e.getMessage()));
         }

@@ -2,18 +2,20 @@ package dsim.scenarios.program;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** Evaluates whole numbers and {@code n} with {@code + - * / %} and parentheses. Division rounds down. */
+/** Evaluates whole numbers, {@code n} and {@code nn} with {@code + - * / %} and parentheses. Division rounds down. */
 final class Arithmetic {
 
     private static final int LENGTH_MAX = 100;
 
     private final String text;
     private final long n;
+    private final long groupSize;
     private int at;
 
-    private Arithmetic(String text, long n) {
+    private Arithmetic(String text, long n, long groupSize) {
         this.text = text;
         this.n = n;
+        this.groupSize = groupSize;
     }
 
     /**
@@ -21,11 +23,11 @@ final class Arithmetic {
      *
      * @throws IllegalArgumentException if it has none
      */
-    static long value(String expression, long n) {
+    static long value(String expression, long n, long groupSize) {
         String problem = "cannot compute {" + expression + "} for n = " + n + ": write arithmetic such as {6000+n}";
         checkArgument(expression.length() <= LENGTH_MAX, problem);
         try {
-            Arithmetic parser = new Arithmetic(expression.replace(" ", ""), n);
+            Arithmetic parser = new Arithmetic(expression.replace(" ", ""), n, groupSize);
             long value = parser.sum();
             checkArgument(parser.at == parser.text.length());
             return value;
@@ -55,7 +57,10 @@ final class Arithmetic {
     }
 
     private long factor() {
-        if (skip("n")) {
+        if (text.startsWith("nn", at)) {
+            at += 2;
+            return groupSize;
+        } else if (skip("n")) {
             return n;
         } else if (skip("-")) {
             return -factor();

@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 /**
  * A text with placeholders: {@code {n}}, arithmetic such as {@code {6000+n}}, {@code {name}} and {@code {port:gcd}}. Other braces,
  * such as in JSON, are text.
+ *
+ * <p>In arithmetic, {@code nn} is the number of nodes in the group. A word such as {@code {count}} cannot serve, because programs receive it as text.
  */
 public record Template(String text) {
 
@@ -16,10 +18,11 @@ public record Template(String text) {
      * The text for a node.
      *
      * @param number the number in the node's name
+     * @param groupSize the {@code count} of the node's group
      * @param ports the first port of a node
      * @throws IllegalArgumentException if the arithmetic is invalid
      */
-    public String expand(String node, int number, ToIntFunction<String> ports) {
+    public String expand(String node, int number, int groupSize, ToIntFunction<String> ports) {
         return PLACEHOLDER.matcher(text).replaceAll(found -> {
             if (found.group(1) != null) {
                 return node;
@@ -27,13 +30,13 @@ public record Template(String text) {
             return String.valueOf(
                     found.group(2) != null
                             ? ports.applyAsInt(found.group(2))
-                            : Arithmetic.value(found.group(3), number));
+                            : Arithmetic.value(found.group(3), number, groupSize));
         });
     }
 
     /** The text for a node, where no ports are known. */
-    public String expand(String node, int number) {
-        return expand(node, number, other -> {
+    public String expand(String node, int number, int groupSize) {
+        return expand(node, number, groupSize, other -> {
             throw new IllegalArgumentException("{port:" + other + "} is not possible here");
         });
     }

@@ -13,9 +13,11 @@ class TemplateTest {
             2000-06-{10+n}         | 2000-06-13
             {6001 + n % 3}         | 6001
             {(n-5)%4} {-n+2*n/4}   | 2 -2
+            {nn} {nn/2+1} {n%nn+1} | 7 4 4
+            {count} {size} {N}     | {count} {size} {N}
             {"n": 1} {} {7}        | {"n": 1} {} {7}
             """)
     void fillsPlaceholdersAndKeepsOtherBraces(String text, String expanded) {
-        assertEquals(expanded, new Template(text).expand("p3", 3, node -> 80));
+        assertEquals(expanded, new Template(text).expand("p3", 3, 7, node -> 80));
     }
 }

@@ -47,8 +47,10 @@ public final class JavaLauncher implements Launcher {
                     data.addResources(program, folder(node), cwd(node));
                 }
             }
-            List<String> input =
-                    Lists.transform(node.config().input(), line -> line.expand(node.name(), node.number(), any -> 0));
+            List<String> input = Lists.transform(
+                    node.config().input(),
+                    line -> line.expand(
+                            node.name(), node.number(), node.config().groupSize(), any -> 0));
             data.addNode(
                     cwd(node),
                     Iterables.concat(

@@ -30,7 +30,9 @@ final class Numberings {
         for (Deployment.NodeGroup<ProgramSettings> group : groups) {
             if (group.config().has(WatchRule.Key.LEADER)) {
                 Group.numbers(group.name(), group.nodes()).forEach((node, number) -> {
-                    String command = group.config().command().expand(node.host(), number, any -> 0);
+                    String command = group.config()
+                            .command()
+                            .expand(node.host(), number, group.config().groupSize(), any -> 0);
                     arguments.put(node, Splitter.on('/').splitToList(Identities.normalized(command)));
                     numbers.put(node, List.of(number.toString()));
                 });

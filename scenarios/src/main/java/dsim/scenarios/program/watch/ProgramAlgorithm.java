@@ -19,6 +19,7 @@ import dsim.algorithms.gcd.GroupMessage;
 import dsim.check.Condition;
 import dsim.check.Property;
 import dsim.node.Behaviour;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.Programs;
@@ -39,7 +40,7 @@ public final class ProgramAlgorithm {
 
         /** Checks the placeholders. */
         public Typed {
-            new Template(line).expand("", 1, node -> 0);
+            new Template(line).expand("", 1, Group.MOST, node -> 0);
         }
     }
 
