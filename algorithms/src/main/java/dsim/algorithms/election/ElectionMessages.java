@@ -57,7 +57,7 @@ public final class ElectionMessages implements Metric {
     private void onSend(TraceEvent send) {
         Class<?> type = send.subject().getClass();
         String kind = send.subject() instanceof Payload message
-                ? verbs.kindOf(send, message).orElse(null)
+                ? verbs.kindOf(send, message.type()).orElse(null)
                 : counted.getOrDefault(type, others.get(type));
         if (ElectionCost.ELECTION.equals(kind)) {
             verbs.onElection(send);

@@ -66,7 +66,7 @@ final class ElectionTable implements ReportObserver {
         }
         hasPrograms |= event.kind() == TraceEvent.Kind.SEND
                 && event.subject() instanceof Payload message
-                && verbs.kindOf(event, message).isPresent();
+                && verbs.kindOf(event, message.type()).isPresent();
     }
 
     @Override

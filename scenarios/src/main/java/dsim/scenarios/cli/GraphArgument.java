@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Stream;
 import org.jgrapht.Graph;
 import org.jgrapht.GraphTests;
 import org.jgrapht.graph.DefaultEdge;
@@ -64,12 +63,9 @@ final class GraphArgument {
 
     /** The part of the command line that names the graph. */
     ImmutableList<String> words() {
-        return Streams.concat(name.stream(), file.arguments().stream(), settings(), consent.get().arguments().stream())
+        return Streams.concat(
+                        name.stream(), file.arguments().stream(), set.arguments(), consent.get().arguments().stream())
                 .collect(toImmutableList());
-    }
-
-    private Stream<String> settings() {
-        return set.values().stream().flatMap(each -> Stream.of("--set", each));
     }
 
     /**

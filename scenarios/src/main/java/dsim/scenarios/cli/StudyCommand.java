@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
+import dsim.algorithms.election.study.Elections;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.reports.stats.GraphSource;
@@ -36,6 +37,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
     private final Study<O> study;
     private final RecordOptions<O> options;
     private final GraphArgument graph = new GraphArgument();
+    private final ElectionArgument election = new ElectionArgument();
     private final Jobs jobs = new Jobs();
     private final ReportOptions files = new ReportOptions();
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
@@ -47,6 +49,8 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         this.options = new RecordOptions<>(study.options(), spec);
         if (GraphSource.Wanted.class.isAssignableFrom(study.options())) {
             spec.addMixin("graph", CommandSpec.forAnnotatedObject(graph));
+        } else if (study.options() == Elections.Options.class) {
+            spec.addMixin("election", CommandSpec.forAnnotatedObject(election));
         }
         spec.addMixin("jobs", CommandSpec.forAnnotatedObject(jobs));
         spec.addMixin("files", CommandSpec.forAnnotatedObject(files));
@@ -76,6 +80,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
     public Integer call() {
         files.check(console);
         int threads = jobs.count();
+        election.check(options.words(spec.commandLine().getParseResult()));
         O given = options.read(console, spec.commandLine().getParseResult());
         graph.check(options.words(spec.commandLine().getParseResult()));
         try (Interruption interruption = new Interruption(console)) {
@@ -83,7 +88,9 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                     new StudyTrials(console, spec.commandLine().getParseResult(), files, graph, threads, interruption);
             SingleSeed.warn(console, trials.argument("--seeds"));
             try {
-                Document report = study.report().apply(given, trials);
+                Document report = election.isGiven()
+                        ? election.measure(console, (Elections.Options) given, trials, interruption)
+                        : study.report().apply(given, trials);
                 files.print(console, report);
                 if (!interruption.isWanted()) {
                     files.write(report.withNext(Iterables.concat(List.of(again()), report.next())));
@@ -104,6 +111,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                 .with(ImmutableList.<String>builder()
                         .add("measure", study.word())
                         .addAll(graph.words())
+                        .addAll(election.words())
                         .addAll(SingleSeed.asRange(
                                 options.words(spec.commandLine().getParseResult())))
                         .build());

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.scenarios.compile.Edit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The option {@code --set}. */
@@ -17,6 +18,11 @@ public final class SetOption {
 
     public ImmutableList<String> values() {
         return ImmutableList.copyOf(values);
+    }
+
+    /** The options as they were given. */
+    public Stream<String> arguments() {
+        return values.stream().flatMap(each -> Stream.of("--set", each));
     }
 
     public List<Edit> edits() {

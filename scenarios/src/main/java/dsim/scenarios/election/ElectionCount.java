@@ -1,0 +1,37 @@
+package dsim.scenarios.election;
+
+import com.google.common.collect.ImmutableMultiset;
+import java.util.Optional;
+
+/**
+ * The election of one run.
+ *
+ * @param hasLeaderCrashed whether the count began at a crash of the leader; otherwise it covers the whole run
+ * @param live the electing nodes that had started, and were not crashed, when the count ended
+ * @param counted the messages of the election, by type
+ * @param others the other messages of the same period, by type
+ * @param agreement the first agreement; empty if the nodes never agreed
+ * @param objection why the nodes did not agree when the count ended; empty if they did
+ */
+record ElectionCount(
+        boolean hasLeaderCrashed,
+        long fromNanos,
+        long untilNanos,
+        int live,
+        ImmutableMultiset<String> counted,
+        ImmutableMultiset<String> others,
+        Optional<Agreement> agreement,
+        Optional<String> objection) {
+
+    /**
+     * The first moment at which all live nodes followed one leader.
+     *
+     * @param seconds the time since the leader's crash, or else since the start of the last node
+     * @param messages the messages that were counted until then
+     */
+    record Agreement(double seconds, int messages) {}
+
+    int messages() {
+        return counted.size();
+    }
+}

@@ -1,0 +1,98 @@
+package dsim.scenarios.election;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.algorithms.election.UncountedMessages;
+import dsim.fault.Fault;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.workspace.UsageException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The user's experiment, as a first run of the unchanged scenario shows it.
+ *
+ * @param crashesLeader whether the study counts the election after the leader's crash, and not the whole run
+ * @param live the number of live nodes in that election
+ */
+record Experiment(Scenario scenario, Electors electors, boolean crashesLeader, int live) {
+
+    /**
+     * Runs a scenario once.
+     *
+     * @throws UsageException if dsim recognizes no election in it
+     */
+    static Experiment of(Scenario scenario, CostStudy.Simulator simulator) {
+        Electors electors = Electors.of(scenario);
+        if (electors.groups().isEmpty()) {
+            throw noLeader(scenario, "dsim cannot tell which node leads");
+        } else if (scenario.chaos().isPresent()) {
+            throw new UsageException(
+                    "random faults would give each seed another experiment. Remove them with --set chaos=");
+        }
+        ElectionCounter counter = new ElectionCounter(scenario, /* awaitsCrash= */ true);
+        UncountedMessages uncounted = new UncountedMessages();
+        RunResult run = simulator.run(scenario, Iterables.concat(counter.sinks(), List.of(uncounted)));
+        if (run.roles().stream()
+                .noneMatch(change ->
+                        change.role().equals(Electors.ROLE) && !change.holders().isEmpty())) {
+            throw noLeader(
+                    scenario,
+                    "no node ever led"
+                            + Trial.failureOf(run).map(why -> " (" + why + ")").orElse(""));
+        } else if (!counter.hasRecognizedMessage()) {
+            throw noMessages(electors, uncounted);
+        }
+        ElectionCount count = counter.result(run);
+        boolean hasMissedLeader = !count.hasLeaderCrashed() && aimsAtLeader(scenario);
+        return hasMissedLeader
+                ? new Experiment(scenario, electors, true, count.live() - 1)
+                : new Experiment(scenario, electors, count.hasLeaderCrashed(), count.live());
+    }
+
+    /** Whether a crash names the role of the leader, and so finds the leader in a group of any size. */
+    static boolean aimsAtLeader(Scenario scenario) {
+        return scenario.faults().entries().stream()
+                .map(FaultSchedule.Entry::fault)
+                .filter(fault -> fault instanceof Fault.Crash || fault instanceof Fault.PowerLoss)
+                .anyMatch(crash -> ((Fault.OfNodes) crash).nodes().equals(new Target.Holders(Electors.ROLE)));
+    }
+
+    private static UsageException noLeader(Scenario scenario, String problem) {
+        return scenario.hasPrograms()
+                ? new UsageException(
+                        problem
+                                + ". The group needs a rule that matches the line in which a program names its leader, such as:",
+                        ImmutableList.of("watch: [{line: 'Leader is (\\d+)', leader: $1}]"))
+                : new UsageException(
+                        problem + ". The algorithm of an election needs a RoleTracker that reports its leader:",
+                        ImmutableList.of(".role(\"leader\", \"the elected node\", new Aggregate<>(MyLeaders::new))"));
+    }
+
+    private static UsageException noMessages(Electors electors, UncountedMessages uncounted) {
+        String problem = "dsim has recognized no election message. ";
+        return electors.hasPrograms()
+                ? new UsageException(
+                        problem + uncounted.advice().orElse("Make sure that the programs reach each other"))
+                : new UsageException(
+                        problem
+                                + "If the nodes do elect, give the algorithm a metric that counts these messages when they are sent:",
+                        ImmutableList.of(
+                                ".metric(\"election.messages\", Unit.COUNT, \"messages of elections\", MyCount::new)"));
+    }
+
+    /** A time at which all nodes are running, halfway between the last start and the end. */
+    Duration timeForCrash() {
+        Duration lastStart = electors.groups().stream()
+                .flatMap(group -> Arrays.stream(group.places()).mapToObj(group.start()::of))
+                .reduce(Duration.ZERO, Comparators::max);
+        return lastStart
+                .plus(scenario.stop().at().orElse(lastStart.plusSeconds(20)))
+                .dividedBy(2);
+    }
+}

@@ -1,0 +1,56 @@
+package dsim.scenarios.election;
+
+import dsim.check.Verdict;
+import dsim.document.Numbers;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.run.RunResult;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * One run of the study.
+ *
+ * @param count empty if the leader should have crashed, but no crash has hit a leader
+ * @param failure the first failed check of the scenario, with its explanation
+ */
+record Trial(Setup setup, long seed, Optional<ElectionCount> count, Optional<String> failure) {
+
+    /**
+     * The scenario for one row of the report.
+     *
+     * @param size the wanted number of live nodes
+     * @param loss the share of lost messages; empty for the scenario's own loss
+     */
+    record Setup(int size, Optional<Double> loss, Request request, Scenario scenario) {
+
+        /** Such as {@code 16 nodes and 5 % loss}. */
+        String phrase() {
+            return Numbers.counted(size, "node")
+                    + lossText().map(text -> " and " + text + " loss").orElse("");
+        }
+
+        Optional<String> lossText() {
+            return loss.map(share -> Numbers.significant(100 * share, 6) + "\u00a0%");
+        }
+    }
+
+    static Optional<String> failureOf(RunResult run) {
+        return run.verdicts().stream()
+                .filter(verdict -> !verdict.holds())
+                .min(Comparator.comparingLong(Verdict::atNanos))
+                .map(verdict -> verdict.name() + ": " + verdict.explanation());
+    }
+
+    Optional<ElectionCount.Agreement> agreement() {
+        return count.flatMap(ElectionCount::agreement);
+    }
+
+    boolean hasAgreed() {
+        return agreement().isPresent();
+    }
+
+    Optional<String> objection() {
+        return count.flatMap(ElectionCount::objection);
+    }
+}

@@ -1,0 +1,182 @@
+package dsim.scenarios.election;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Streams;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** The expected costs come from the textbook's formulas, and from small algorithms whose messages can be counted by reading them. */
+class CostStudyTest {
+
+    /** Nobody probes. A node that starts announces itself to all lower nodes, and repeats that after two seconds. */
+    private static final String PROGRAM = """
+            import socket, sys, threading, time
+            me, size, word = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
+            s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+            s.bind(("127.0.0.1", 6000 + me))
+            def announce() -> None:
+                for other in range(1, min(me, size + 1)):
+                    s.sendto(f"{word} {me}".encode(), ("127.0.0.1", 6000 + other))
+            print("Leader is", me)
+            announce()
+            threading.Timer(2, announce).start()
+            while True:
+                print("Leader is", s.recv(99).decode().split()[1])
+            """;
+
+    private static final String LAB = """
+            stop: {at: 20s}
+            nodes:
+              p:
+                python: "member.py {n} {nn} COORDINATOR"
+                count: 3
+                start: {every: 3s, p3: 10s}
+                watch: [{line: 'Leader is (\\d+)', leader: $1}]
+            faults: [{at: 7s, crash: leader}]
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void countsTheRingByItsFormula() {
+        JsonNode report = study("ring-leader-crash --sizes 2,5,12 --seeds 1..3");
+
+        assertEquals(List.of(10, 55, 300), column(report, "messagesMin"));
+        assertEquals(List.of(10, 55, 300), column(report, "messagesMax"));
+        assertEquals(List.of(10, 55, 300), column(report, "ring"));
+        assertEquals(List.of(6, 30, 156), column(report, "bully"));
+        assertEquals(List.of(4, 25, 144), column(report, "messages.Coordinator"));
+        assertEquals(List.of(3, 3, 3), column(report, "agreed"));
+    }
+
+    /** The last of 46 nodes starts at 9 s, after the time at which the file crashes the leader. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 45})
+    void keepsTheGcdBullyBetweenItsBestAndWorstCase(int m) {
+        JsonNode runs = study("gcd-leader-crash --seeds 1..2 --sizes " + m).get("runs");
+
+        assertEquals(2, runs.size());
+        for (JsonNode run : runs) {
+            int messages = run.get("messages").asInt();
+            assertEquals(m, run.get("live").asInt());
+            assertTrue(m + 1 <= messages && messages <= m * m + m, run.toString());
+        }
+    }
+
+    @Test
+    void countsTheWholeRunWithoutACrash() {
+        JsonNode report = study("ring-process-five-starts --sizes 6,10 --seeds 1");
+
+        assertFalse(report.get("afterCrash").asBoolean());
+        assertEquals(List.of(12, 20), column(report, "messages"));
+    }
+
+    @Test
+    void measuresListedNodesAtTheirOwnSize() {
+        assertEquals(List.of(133), column(study("gcd-seven-join --seeds 1"), "messages"));
+    }
+
+    /** At best, one candidate asks all m other nodes, and the m − 1 live nodes answer. */
+    @Test
+    void countsOnlyTheVotesOfRaft() {
+        assertEquals(List.of(7), column(study("raft-leader-crash --sizes 4 --loss 0% --seeds 1..5"), "messagesMin"));
+    }
+
+    @Test
+    void givesNoCostToRunsThatNeverAgree() {
+        JsonNode report = study("election-under-loss --sizes 4 --loss 0%,100% --seeds 1..2");
+
+        assertEquals(List.of(2, 0), column(report, "agreed"));
+        assertEquals(20, report.at("/sizes/0/messages").asInt());
+        assertTrue(report.at("/sizes/1/messages").isNull());
+    }
+
+    @Test
+    void countsNothingIfTheCrashMissesTheLeader() {
+        JsonNode report = study("ring-leader-crash --set faults[0].crash=p8 --sizes 7,9 --seeds 1");
+
+        assertEquals(105, report.at("/runs/0/messages").asInt());
+        assertTrue(report.at("/runs/1/messages").isNull());
+    }
+
+    @Test
+    void measuresASavedRunLikeItsScenario() {
+        Shell.in(directory).run("run", "gcd-leader-crash", "--out", "saved").assertSays(ExitCode.OK);
+
+        assertEquals(
+                study("gcd-leader-crash --sizes 9 --seeds 1..2").get("runs"),
+                study("saved --sizes 9 --seeds 1..2").get("runs"));
+    }
+
+    /** The latecomer starts 3 s after the crash, and tells m nodes twice. A fault between its announcements ends the count. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"'' | 10", "- {at: 11s, crash: p1} | 5"})
+    void countsTheLateMessagesOfALatecomerUntilTheNextFault(String fault, int messages) throws IOException {
+        writeLab(LAB.replace("[{at: 7s, crash: leader}]", "\n- {at: 7s, crash: leader}\n" + fault));
+
+        JsonNode run = study("lab.yaml --sizes 5 --seeds 1").at("/runs/0");
+
+        assertEquals(5, run.get("live").asInt());
+        assertEquals(messages, run.get("messages").asInt());
+        assertEquals(3, run.get("seconds").asDouble(), 0.1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COORDINATOR, KING, message-type:", "Leader is, Boss is, watch:", "watch:, # watch:, watch:"})
+    void showsTheMissingRule(String written, String instead, String rule) throws IOException {
+        writeLab(LAB.replace(written, instead));
+
+        measure("lab.yaml").assertSays(ExitCode.USAGE, rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gossip-lab, .role(",
+        "ring-leader-crash --initiators all, --initiators",
+        "--set seed=1, --set",
+        "gcd-seven-join --sizes 4, --sizes"
+    })
+    void refusesWhatItCannotMeasure(String arguments, String hint) {
+        measure(arguments).assertSays(ExitCode.USAGE, hint);
+    }
+
+    private void writeLab(String scenario) throws IOException {
+        PythonLab.assumePython();
+        Files.writeString(directory.resolve("member.py"), PROGRAM);
+        Files.writeString(directory.resolve("lab.yaml"), scenario);
+    }
+
+    private Shell.Said measure(String arguments) {
+        return Shell.in(directory).run(("measure elections --json " + arguments).split(" ", -1));
+    }
+
+    private JsonNode study(String arguments) {
+        Shell.Said said = measure(arguments);
+        said.assertSays(ExitCode.OK);
+        return new ObjectMapper().readTree(said.out());
+    }
+
+    private static List<Integer> column(JsonNode report, String field) {
+        return Streams.stream(report.get("sizes"))
+                .map(row -> row.get(field).asInt())
+                .toList();
+    }
+}
