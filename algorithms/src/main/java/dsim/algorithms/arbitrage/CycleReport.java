@@ -114,7 +114,8 @@ final class CycleReport implements ReportObserver {
                     trades,
                     delays.hasCycles()
                             ? Answer.of()
-                            : Answer.of(gain(ranked) + Trades.onOffer(cycle)).showing(trades));
+                            : Answer.of(gain(ranked) + Trades.onOffer(cycle))
+                                    .showing(detectors.size() == 1 ? trades : Trades.of("exchanges", "", cycle)));
         } else if (config.hasFee() && used.contains(firstDetector) && !delays.hasCycles()) {
             sections.addAll(nearestMiss.sections(delays.ofPrices().isEmpty()));
         }

@@ -134,7 +134,7 @@ final class BerkeleyWorking implements TraceSink {
         return hasRound()
                 ? "In the round at " + Numbers.seconds(atNanos / 1e9) + ", the average of the " + differences.size()
                         + " differences is " + ClockText.signed(average.toNanos())
-                        + "; each correction is this average minus the clock's difference."
+                        + ". Each correction is this average minus the clock's difference."
                         + (followsSmallerRound
                                 ? " An earlier round with fewer slaves had already moved the clocks."
                                 : "")

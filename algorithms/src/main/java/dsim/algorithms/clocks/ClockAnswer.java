@@ -155,8 +155,8 @@ final class ClockAnswer implements ReportObserver {
         }
         List<String> ofClients = last.entrySet().stream()
                 .filter(clock -> clients.contains(clock.getKey()))
-                .map(clock ->
-                        clock.getKey().host() + " is " + error(clock.getValue().offsetNanos()))
+                .map(clock -> clock.getKey().host() + " is off by "
+                        + ClockText.signed(clock.getValue().offsetNanos()))
                 .toList();
         if (!ofClients.isEmpty() && ofClients.size() <= CLIENTS_NAMED) {
             return "At the end, " + String.join(", and ", ofClients) + ".";

@@ -200,14 +200,14 @@ class ConditionsTest {
         void reportsAFollowerOfACrashedNode() {
             story.happens(Kind.CRASH, p(3));
 
-            assertObjection("p1 (1) follows 3, which does not lead", 1);
+            assertObjection("p1 (1) follows p3, which does not lead", 1);
         }
 
         @Test
         void reportsAFollowerOfAPausedNode() {
             story.happens(Kind.PAUSE, p(3));
 
-            assertObjection("p1 (1) follows 3, which does not lead", 1);
+            assertObjection("p1 (1) follows p3, which does not lead", 1);
         }
 
         @Test

@@ -138,7 +138,7 @@ class GossipLabNumbersTest {
                 .prints(
                         "72 duplicates among the 96 copies",
                         "3 links between 3 peers",
-                        "seed1 removes peer3",
+                        "seed1 removes it",
                         "Not tested: mine");
     }
 

@@ -20,8 +20,7 @@ public record SpreadAnswer(BlockSpread spread) implements ReportObserver {
     public ImmutableList<Section> sections() {
         // The client's answer already tells the verdict of a single node.
         boolean isTold = spread.nodes() < 2 && spread.everTampered().isEmpty();
-        return ImmutableList.of(
-                isTold ? Emphasis.DETAIL.of(tampering()) : Answer.of((tampering() + " " + agreement()).strip()));
+        return ImmutableList.of(isTold ? Emphasis.DETAIL.of(tampering()) : Answer.of(tampering(), agreement()));
     }
 
     private String tampering() {

@@ -82,15 +82,6 @@ final class BlockAnswer {
                 + (others > 0 ? " and " + Numbers.counted(others, "other") : "") + ".";
     }
 
-    /** The number of transactions, and the sum of their outputs. */
-    static String total(Block block) {
-        int count = block.transactions().size();
-        return "Its " + Numbers.counted(count, "transaction") + (count == 1 ? " pays " : " pay ")
-                + amount(block.transactions().stream()
-                        .mapToDouble(BlockAnswer::satoshis)
-                        .sum()) + ".";
-    }
-
     private static double satoshis(Transaction transaction) {
         return transaction.outputs().stream().mapToDouble(TxOut::value).sum();
     }

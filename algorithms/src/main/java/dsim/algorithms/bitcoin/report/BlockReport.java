@@ -61,7 +61,7 @@ final class BlockReport {
     /** Transactions that people see without {@code --all}. */
     private static final int TRANSACTIONS_SHOWN = 5;
 
-    /** Beside more verdicts of a peer, one screen has only room for the sum of the transactions. */
+    /** Beside more verdicts of a peer, or an accepted forgery, the content of the block is a detail. */
     private static final int FEW_VERDICTS = 3;
 
     /** Reasons per rule that people see. */
@@ -233,16 +233,16 @@ final class BlockReport {
     private Answer answerOfPeer(TamperedBlock it) {
         Redirection change = it.tampering().redirection();
         boolean hasTable = options.all();
-        String transactions =
-                reactions.count() > FEW_VERDICTS ? BlockAnswer.total(block) : BlockAnswer.transactionsInWords(block);
+        String transactions = hasTable ? "" : BlockAnswer.transactionsInWords(block);
         String moved = BlockAnswer.worthless(output(block, change), context).isEmpty()
                 ? redirection(change) + "."
                 : "The change moves " + place(change) + ", a reward halved to 0 BTC.";
-        Answer about = Answer.of(BlockAnswer.origin(network()), hasTable ? "" : transactions, moved);
-        String rejection = reactions.count() > FEW_VERDICTS ? "" : reactions.rejection();
+        boolean isSimple = reactions.count() <= FEW_VERDICTS && !reactions.isAnyAccepted();
+        String rejection = isSimple ? reactions.rejection() : "";
         Answer sentences = Answer.in(List.of(
                 Emphasis.CONCLUSION.of(reactions.isConclusive() ? rejection : ownVerdict(it)),
-                Answer.of(String.join(" ", about.sentences()))));
+                Answer.of(BlockAnswer.origin(network())),
+                isSimple ? Answer.of(transactions, moved) : Emphasis.DETAIL.of(transactions, moved)));
         Answer answer = hasTable ? sentences.showing(BlockAnswer.withoutTitle(shortTransactions())) : sentences;
         Answer ofBlock = answer.showing(BlockAnswer.withoutTitle(beforeAndAfter(it, Optional.empty())));
         return reactions.areLostInCrash() ? ofBlock : ofBlock.showing(BlockAnswer.withoutTitle(reactions.brief()));

@@ -111,9 +111,13 @@ final class Reactions implements TraceSink {
         return isAnyAccepted || lastRejection.isPresent();
     }
 
-    /** The sentence about the last rejection; empty if there is none, or if the peer has accepted a tampered version. */
+    boolean isAnyAccepted() {
+        return isAnyAccepted;
+    }
+
+    /** The sentence about the last rejection; empty if there is none. */
     String rejection() {
-        return isAnyAccepted ? "" : lastRejection.orElse("");
+        return lastRejection.orElse("");
     }
 
     private boolean hasPeerCrashed() {
