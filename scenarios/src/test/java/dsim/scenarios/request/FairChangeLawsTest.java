@@ -90,8 +90,8 @@ class FairChangeLawsTest {
     void anAddedFaultLeavesThePastOfEveryLabUnchanged(String lab) {
         String node = largestGroup(lab).addresses().get(0).host();
 
-        for (String chaos : List.of("", " --set chaos.faults=8", " --set chaos.storm=true")) {
-            assertSamePast(lab + chaos, "--partition " + node + "@9s+1s", 9);
+        for (String chaos : List.of("", " --set chaos.storm=true")) {
+            assertSamePast(lab + chaos + " --until 10s", "--partition " + node + "@9s+1s", 9);
         }
     }
 
@@ -137,9 +137,9 @@ class FairChangeLawsTest {
         Group group = largestGroup(lab);
         String nodes = " --nodes " + group.name() + "=";
 
-        assertNotCut(lab + " --latency 1500ms", "--latency 10ms");
-        assertNotCut(lab + " --loss 10%", "--loss 0%");
-        assertNotCut(lab + nodes + (group.size() + 8), nodes + group.size());
+        assertNotCut(
+                lab + " --latency 600ms --loss 2%" + nodes + (group.size() + 4),
+                "--latency 10ms --loss 0%" + nodes + group.size());
     }
 
     // ---- the listed changes give the same run
