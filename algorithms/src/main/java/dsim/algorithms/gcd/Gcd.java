@@ -164,6 +164,7 @@ public final class Gcd implements AlgorithmProvider {
                 .revision(4, ANY_GREETING)
                 .revision(5, "a member that has mistaken the sender of an announcement finds the true leader")
                 .with(ElectionDescription.revisedCount(6))
+                .revision(7, "asking the GCD for the leader's address starts no election")
                 .live(
                         "bully",
                         "Joins a group at its Group Coordinator Daemon and takes part in elections",

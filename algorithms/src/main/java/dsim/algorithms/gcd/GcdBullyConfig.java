@@ -53,6 +53,9 @@ public record GcdBullyConfig(
                 hidden = true)
         boolean rememberRefusals,
 
+        @Param(value = "asking the GCD for the leader's address starts no election", byDefault = "true", hidden = true)
+        boolean lookUpLeader,
+
         MessageFormat format) {
 
     public GcdBullyConfig {

@@ -14,7 +14,7 @@ import dsim.algorithms.gcd.GroupMessage.Reply;
 import dsim.algorithms.pickle.PythonText;
 import java.util.Optional;
 
-/** Joins the group at its GCD, and does so again for a current list of members. Each join ends in an election. */
+/** Joins the group at its GCD, and does so again for a current list of members. A join ends in an election, unless it is only a lookup. */
 final class GcdRegistration {
 
     private final ProcessId self;
@@ -26,6 +26,9 @@ final class GcdRegistration {
 
     /** The leader that was announced before this member had joined. */
     private Optional<ProcessId> announcedBefore = Optional.empty();
+
+    /** What follows the latest request in place of an election. */
+    private Optional<Runnable> afterLookup = Optional.empty();
 
     private boolean hasMembers;
     private boolean hasJoined;
@@ -45,7 +48,14 @@ final class GcdRegistration {
         this.elect = elect;
     }
 
+    /** Asks for the current list, and then takes the next step, even if the GCD has not answered. */
+    void lookUp(Runnable next) {
+        join();
+        afterLookup = Optional.of(next);
+    }
+
     void join() {
+        afterLookup = Optional.empty();
         context.close(config.gcd());
         context.send(config.gcd(), new Join(self, context.self()));
         timer.set(Timer.GCD_TIMEOUT, config.answerWithin());
@@ -82,7 +92,7 @@ final class GcdRegistration {
             hasJoined = true;
             context.emit(new Joined(self, config.order()));
         }
-        elect.run();
+        afterLookup.orElse(elect).run();
     }
 
     /** A member that has received the list once can continue without the GCD. */
@@ -106,6 +116,11 @@ final class GcdRegistration {
 
     boolean hasJoined() {
         return hasJoined;
+    }
+
+    /** Whether an election begins as soon as the GCD has answered. */
+    boolean isAboutToElect() {
+        return isJoining() && afterLookup.isEmpty();
     }
 
     boolean isJoining() {

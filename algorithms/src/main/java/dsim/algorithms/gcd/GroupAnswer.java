@@ -50,10 +50,16 @@ final class GroupAnswer implements ReportObserver {
 
     private long secondFormats;
 
+    /** Whether an OK has been sent since the latest message arrived. */
+    private boolean hasAnswered;
+
+    private long secondAnswers;
+
     @Override
     public void on(TraceEvent event) {
         listed.on(event);
         countSecondFormats(event);
+        countSecondAnswers(event);
         Object subject = event.subject();
         if (subject instanceof GcdUnreachable none && !leaders.containsKey(event.node())) {
             unlisted.put(event.node(), none.why());
@@ -86,8 +92,21 @@ final class GroupAnswer implements ReportObserver {
         }
     }
 
+    private void countSecondAnswers(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof GroupMessage.Ok) {
+            secondAnswers += hasAnswered ? 1 : 0;
+            hasAnswered = true;
+        } else if (event.kind() == TraceEvent.Kind.DELIVER) {
+            hasAnswered = false;
+        }
+    }
+
     private Answer secondFormats() {
         return Answer.of(
+                secondAnswers == 0
+                        ? ""
+                        : "Members send " + Numbers.counted(secondAnswers, "OK message")
+                                + " twice, which some programs of this dialect need. To simulate this, use --set network.codec=always.",
                 secondFormats == 0
                         ? ""
                         : "Winners send " + Numbers.counted(secondFormats, "COORDINATOR message")

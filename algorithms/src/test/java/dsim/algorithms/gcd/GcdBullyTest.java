@@ -72,6 +72,7 @@ class GcdBullyTest {
                 0,
                 true,
                 true,
+                true,
                 new MessageFormat(dialect, 4));
     }
 
