@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
 
     private static final int CACHE_MAX = 4096;
     private static final int WAITING_MAX = 1024;
+    private static final int IPV4_BYTES_MAX = 65_507;
+    private static final int IPV6_BYTES_MAX = 65_527;
     private static final long LOOKUP_VALID_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** The lookup of a host name, with the datagrams that wait for its result. */
@@ -137,11 +140,15 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
             open.write(new DatagramPacket(Unpooled.wrappedBuffer(datagram), socket))
                     .addListener(written -> {
                         if (!written.isSuccess() && open.isOpen()) {
-                            sendFailed(to, DropReason.CUT);
+                            sendFailed(to, isTooLarge(datagram, socket) ? DropReason.OVERSIZE : DropReason.CUT);
                         }
                     });
             sockets.flushLater(open);
         }
+    }
+
+    private static boolean isTooLarge(byte[] datagram, InetSocketAddress to) {
+        return datagram.length > (to.getAddress() instanceof Inet6Address ? IPV6_BYTES_MAX : IPV4_BYTES_MAX);
     }
 
     private static boolean hasRoom(Channel open) {

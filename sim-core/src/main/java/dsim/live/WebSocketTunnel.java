@@ -25,6 +25,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -143,8 +144,15 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
             case 451 -> Kind.BLOCKED_BY_LAW;
             default -> status >= 500 ? Kind.SERVER_ERROR : Kind.NO_WEBSOCKET;
         };
-        int seconds = Math.max(0, response.headers().getInt(HttpHeaderNames.RETRY_AFTER, 0));
-        return new DisconnectCause(kind, "HTTP " + status, Duration.ofSeconds(seconds));
+        return new DisconnectCause(kind, "HTTP " + status, retryAfter(response.headers()));
+    }
+
+    /** {@code Retry-After} is a number of seconds or a date. A date counts from the server's own {@code Date}, since clocks may differ. */
+    private static Duration retryAfter(HttpHeaders headers) {
+        long nowMillis = headers.getTimeMillis(HttpHeaderNames.DATE, System.currentTimeMillis());
+        long untilMillis = headers.getTimeMillis(HttpHeaderNames.RETRY_AFTER, nowMillis);
+        int secondsToDate = (int) Math.ceil((untilMillis - nowMillis) / 1000.0);
+        return Duration.ofSeconds(Math.max(0, headers.getInt(HttpHeaderNames.RETRY_AFTER, secondsToDate)));
     }
 
     private void onFrame(ChannelHandlerContext context, WebSocketFrame frame) {

@@ -75,6 +75,7 @@ public final class Clocks implements AlgorithmProvider {
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, CristianClient.Config::maxDrift))
                 .revision(5, "over TCP, the round trip does not include the handshake")
+                .revision(6, "the refusal of one NTP server does not end its whole pool")
                 .check(
                         "clocks-within-bound",
                         "each clock is as close to its server's as bound and drift allow."

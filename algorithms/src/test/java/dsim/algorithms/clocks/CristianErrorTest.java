@@ -61,7 +61,8 @@ class CristianErrorTest {
                         format,
                         CristianClient.Config.Bug.NONE,
                         true,
-                        Optional.empty()),
+                        Optional.empty(),
+                        true),
                 ImmutableMap.of("client", ImmutableList.of(CLIENT)),
                 ImmutableMap.of());
         LongSummaryStatistics errors = new LongSummaryStatistics();

@@ -129,7 +129,8 @@ class NtpTest {
                 new TimeFormat(TimeFormat.Dialect.NTP, new Zone(ZoneOffset.UTC)),
                 CristianClient.Config.Bug.NONE,
                 true,
-                Optional.of(ImmutableList.copyOf(pool)));
+                Optional.of(ImmutableList.copyOf(pool)),
+                true);
         CristianClient client =
                 new CristianClient(new GroupContext<>("client", config, ImmutableMap.of(), ImmutableMap.of()), context);
         client.onStart();
@@ -169,7 +170,7 @@ class NtpTest {
     @ParameterizedTest
     @CsvSource({"INIT, true", "RATE, false", "DENY, false", "RSTR, false"})
     void stopsAskingOnlyAfterAKissOfDeath(NoTime.Reason reason, boolean asksAgain) {
-        CristianClient client = startedClient(SERVER, member(2));
+        CristianClient client = startedClient();
 
         client.onMessage(SERVER, new NoTime(sentAttempt(), reason));
 
@@ -179,6 +180,31 @@ class NtpTest {
                         ? Set.of(CristianClient.Timer.SAMPLE, CristianClient.Timer.ASK)
                         : Set.of(CristianClient.Timer.SAMPLE),
                 context.timers().keySet());
+    }
+
+    @Test
+    void leavesARefusingMemberAloneUntilAllHaveRefused() {
+        CristianClient client = startedClient(member(1), member(2));
+
+        client.onMessage(member(1), new NoTime(sentAttempt(), NoTime.Reason.RATE));
+        Sent second = afterThePause(client);
+        Sent third = afterATimeout(client);
+        client.onMessage(third.to(), new NoTime(((TimeRequest) third.message()).attempt(), NoTime.Reason.DENY));
+
+        assertEquals(List.of(member(2), member(2)), List.of(second.to(), third.to()));
+        assertEquals(Set.of(CristianClient.Timer.SAMPLE), context.timers().keySet());
+    }
+
+    @Test
+    void synchronizesWithTheNextMemberAfterALateRefusal() {
+        CristianClient client = startedClient(member(1), member(2));
+        client.onMessage(member(1), new TimeReply(sentAttempt(), Instant.EPOCH));
+        client.onTimer(context.runOut(CristianClient.Timer.ASK));
+        client.onMessage(member(1), new NoTime(sentAttempt(), NoTime.Reason.RATE));
+
+        client.onTimer(context.runOut(CristianClient.Timer.SYNCHRONIZE));
+
+        assertEquals(member(2), context.take(Sent.class).get(0).to());
     }
 
     private static Address member(int number) {

@@ -267,6 +267,17 @@ class ExchangeIT {
         }
     }
 
+    @Test
+    void waitsUntilTheDateThatARefusalNames() throws Exception {
+        try (Running run = kraken("--fee 1%")) {
+            server.accept()
+                    .respond(
+                            "429 No\r\nDate: Fri, 31 Dec 1999 23:56:59 GMT\r\nRetry-After: Fri, 31 Dec 1999 23:59:59 GMT");
+
+            assertTrue(finish(run, "retryIn=PT3M", 4).getString("summary").contains("HTTP 429"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"localhost, false, UNTRUSTED_CERTIFICATE", "127.0.0.1, true, WRONG_CERTIFICATE"})
     void refusesABadCertificate(String host, boolean isTrusted, DisconnectCause.Kind cause) throws Exception {

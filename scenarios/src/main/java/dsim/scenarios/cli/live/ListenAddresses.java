@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.LiveMode;
 import dsim.codec.RecordTransport;
+import dsim.codec.Transport;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Endpoint;
 import dsim.scenarios.live.LivePlan;
@@ -40,6 +41,9 @@ record ListenAddresses<C extends Record>(
     /** The flag with which a server lets its other nodes share its IP address. */
     private static final String ANY_HOST = "any-host";
 
+    /** Java opens a socket at this address for both IPv4 and IPv6, as far as the machine has them. */
+    private static final String EVERY_INTERFACE = "0.0.0.0";
+
     /** Whether the messages of an algorithm name their sender by its IP address, with which the nodes compare others. */
     static <C extends Record> boolean needsIps(Algorithm<C, ?, ?> algorithm, C config) {
         return algorithm.transport(config) instanceof RecordTransport;
@@ -55,7 +59,9 @@ record ListenAddresses<C extends Record>(
     Address first(String option, String listen) {
         Address given = Endpoint.toListen(option, listen);
         boolean isOpen = listen.indexOf(':') < 0 || mode.isAnnouncingAddress() && Endpoint.isEveryInterface(given);
-        Address first = isOpen ? Address.of(hostTowardsEndpoints(), given.port()) : Endpoint.withIp(given);
+        Address first = isOpen
+                ? Address.of(needsSeveralInterfaces() ? EVERY_INTERFACE : hostTowardsEndpoints(), given.port())
+                : Endpoint.withIp(given);
         if (mode.isIpv4Only() && first.host().indexOf(':') >= 0) {
             throw new UsageException("the protocol of '" + mode.word() + "' has no room for IPv6 addresses: use IPv4");
         }
@@ -63,6 +69,19 @@ record ListenAddresses<C extends Record>(
             requireOneInterface(first);
         }
         return first;
+    }
+
+    /** All datagrams leave through one socket, but the members of a pool may need different local addresses, such as IPv4 and IPv6. */
+    private boolean needsSeveralInterfaces() {
+        if (algorithm.transport(config).kind() != Transport.Kind.DATAGRAM) {
+            return false;
+        }
+        long localAddresses = mode.addressLists().values().stream()
+                .flatMap(list -> list.apply(config).stream())
+                .flatMap(member -> Endpoint.ownHostTowards(member).stream())
+                .distinct()
+                .count();
+        return localAddresses > 1;
     }
 
     /** Without a route, the run takes place all the same, and reports that it has no result. */

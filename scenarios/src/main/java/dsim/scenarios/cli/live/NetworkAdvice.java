@@ -10,7 +10,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
-/** Advises a user whose messages never got as far as the other program, because of a name, a route or a firewall. */
+/** Advises a user whose messages never got as far as the other program, because of their size, a name, a route or a firewall. */
 final class NetworkAdvice implements TraceSink {
 
     private static final String UNKNOWN_NAME =
@@ -27,6 +27,9 @@ final class NetworkAdvice implements TraceSink {
             return;
         } else if (event.reason().equals(DropReason.CUT.toString())) {
             onDatagrams = Optional.of(DisconnectCause.Kind.NO_ROUTE.advice());
+        } else if (event.reason().equals(DropReason.OVERSIZE.toString())) {
+            onDatagrams = Optional.of(
+                    "A message was too large. A UDP datagram holds at most 65,507 bytes over IPv4, so send less");
         } else if (event.reason().equals(DropReason.NO_SUCH_NODE.toString())
                 && event.peer().port() != 0) {
             onDatagrams = Optional.of(UNKNOWN_NAME);

@@ -29,6 +29,7 @@ public final class DefinitionMigration {
             new EarlierBehaviour("berkeley-slave", 2, "connect-first: false"),
             new EarlierBehaviour("chord", 6, "recover: false"),
             new EarlierBehaviour("cristian", 5, "connect-first: false"),
+            new EarlierBehaviour("cristian", 6, "keep-pool: false"),
             new EarlierBehaviour("gcd-bully", 7, "look-up-leader: false"),
             new EarlierBehaviour("gossip-lab-seed", 4, "hang-up: false"),
             new EarlierBehaviour("torrent-client", 2, "redial: false"));
