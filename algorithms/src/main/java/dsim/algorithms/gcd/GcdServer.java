@@ -35,7 +35,7 @@ public final class GcdServer implements Actor<GroupMessage, Void> {
     static final int ROOM = 1000;
 
     /** Listed members get identities from here on, which win against most others. */
-    private static final ProcessId FIRST_LISTED = new ProcessId(365, 9_000_001);
+    static final ProcessId FIRST_LISTED = new ProcessId(365, 9_000_001);
 
     public record Config(
             @Param(value = "the course's lab whose requests the daemon answers", byDefault = "both")

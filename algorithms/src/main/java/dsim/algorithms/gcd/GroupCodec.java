@@ -39,6 +39,9 @@ import java.util.function.Supplier;
  */
 final class GroupCodec implements Codec<GroupMessage> {
 
+    /** How a member of lab 1 begins its answer to anything but a greeting. */
+    static final String NO_GREETING = "Unexpected message: ";
+
     /** Longest request: the published GCDs and members read no more bytes. */
     private static final int REQUEST = 1024;
 
@@ -232,7 +235,7 @@ final class GroupCodec implements Codec<GroupMessage> {
             case MEMBER ->
                 format().isHello(value)
                         ? new Hello()
-                        : new InvalidRequest(new Reply("Unexpected message: " + PythonText.str(value), true));
+                        : new InvalidRequest(new Reply(NO_GREETING + PythonText.str(value), true));
             case PEER -> PeerMessages.question(value, format());
         };
     }

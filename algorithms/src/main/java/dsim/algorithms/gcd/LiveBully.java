@@ -238,7 +238,18 @@ final class LiveBully implements AdvisingObserver {
                 .build();
         String cost = "This run has sent " + Numbers.counted(sent.size(), "election message") + " and received "
                 + Numbers.grouped(received.size()) + ".";
-        return ImmutableList.of(ofMembers, messages, Answer.of(outcome()), group.answer(), Answer.of(cost));
+        return ImmutableList.of(
+                ofMembers,
+                messages,
+                Answer.of(outcome()),
+                group.answer(),
+                Answer.of(failure.isEmpty() ? order() : "", cost));
+    }
+
+    private String order() {
+        return config.order() == IdOrder.LARGEST
+                ? "The most days win. If the fewest days win in your lab, use --order smallest."
+                : "The fewest days win. If the most days win in your lab, use --order largest.";
     }
 
     private String outcome() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** Prints the sentences of a {@link Narrator} as the events happen. */
@@ -51,6 +52,12 @@ public final class Narration implements TraceSink {
     private Optional<MessageNarrator> messages = Optional.empty();
     private long untilNanos = Long.MAX_VALUE;
     private long lastNanos;
+
+    /** Present if a broadcast gets one sentence. */
+    private Optional<Executor> afterStep = Optional.empty();
+
+    /** The broadcast that waits for further receivers. */
+    private Optional<Broadcast> untold = Optional.empty();
 
     /** Prints the sentences in lines that fit a terminal. */
     public Narration(Scenario scenario, Console console) {
@@ -117,14 +124,25 @@ public final class Narration implements TraceSink {
         return this;
     }
 
+    /**
+     * Tells each broadcast in one sentence. Call {@link #finish} after the run.
+     *
+     * @param later runs a task after the current step of a node, when all receivers are known
+     */
+    public Narration joiningBroadcasts(Executor later) {
+        afterStep = Optional.of(later);
+        return this;
+    }
+
     /** Leaves out the events after a time. */
     public Narration until(long nanos) {
         untilNanos = nanos;
         return this;
     }
 
-    /** Prints the last sentences about the followed nodes. */
+    /** Prints the sentences that have waited for further events. */
     public void finish() {
+        tellBroadcast();
         messages.ifPresent(each -> each.finish(lastNanos));
     }
 
@@ -163,13 +181,35 @@ public final class Narration implements TraceSink {
         if (told.isEmpty()) {
             messages.ifPresent(each -> each.on(event));
         }
-        told.ifPresent(sentence -> tell(sentence, narrator.details(event)));
+        told.ifPresent(sentence -> tellOrJoin(event, sentence));
+    }
+
+    private void tellOrJoin(TraceEvent event, String sentence) {
+        ImmutableList<String> details = narrator.details(event);
+        Optional<Broadcast> sending = afterStep.flatMap(any -> Broadcast.of(event, sentence));
+        if (sending.isEmpty() || !details.isEmpty()) {
+            tell(sentence, details);
+        } else if (untold.isEmpty() || !untold.get().absorb(sending.get())) {
+            tellBroadcast();
+            untold = sending;
+            afterStep.orElseThrow().execute(this::tellBroadcast);
+        }
+    }
+
+    private void tellBroadcast() {
+        untold.ifPresent(broadcast -> tellAt(broadcast.nanos(), broadcast.sentence(), ImmutableList.of()));
+        untold = Optional.empty();
     }
 
     private void tell(String sentence, ImmutableList<String> details) {
+        tellBroadcast();
+        tellAt(lastNanos, sentence, details);
+    }
+
+    private void tellAt(long nanos, String sentence, ImmutableList<String> details) {
         messages.ifPresent(MessageNarrator::flush);
         before.run();
-        output.print(lastNanos, withRealAddresses(sentence).replace('\u00a0', ' '), details);
+        output.print(nanos, withRealAddresses(sentence).replace('\u00a0', ' '), details);
     }
 
     /** Prints a sentence. Line breaks are escaped, so that untrusted text cannot forge a line. */

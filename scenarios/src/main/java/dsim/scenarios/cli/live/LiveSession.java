@@ -204,7 +204,7 @@ final class LiveSession {
             Misunderstandings misunderstandings = watchProtocols(run, progress);
             PeerWatch peers = watchPeers(run, progress);
             interruption.stops(run::stop);
-            begin(plan, run, progress);
+            Optional<Narration> narration = begin(plan, run, progress);
             Optional<SpaceTimeRecorder> diagram = files.hasPage()
                     ? Optional.of(SpaceTimeRecorder.live().narrating(run.scenario()))
                     : Optional.empty();
@@ -222,6 +222,7 @@ final class LiveSession {
                             peers.hasLasted(),
                             run.control().longestDelay(),
                             misunderstandings.unread()));
+            narration.ifPresent(Narration::finish);
             progress.clear();
             long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
             result.run().thrown().ifPresent(thrown -> InternalErrors.trace(console, thrown));
@@ -339,12 +340,13 @@ final class LiveSession {
         }
     }
 
-    private void begin(LivePlan plan, LiveRun run, Percent progress) {
+    /** Prints the heading, and returns the narration of the run, unless the output is JSON. */
+    private Optional<Narration> begin(LivePlan plan, LiveRun run, Percent progress) {
         Map<String, Address> listening = Maps.filterValues(run.addresses(), address -> address.port() != 0);
         if (files.isJson()) {
             listening.forEach((node, address) -> console.report(node + " at " + address));
             observer.note().filter(any -> !isAnnounced).ifPresent(console::report);
-            return;
+            return Optional.empty();
         }
         PlainText text = heading(plan.name(), run.scenario().seed().toString());
         listening.forEach((node, address) ->
@@ -358,6 +360,12 @@ final class LiveSession {
                 .remarking(RemoteSentences.of(plan, run.scenario()))
                 .adding(new LiveSentences(plan, observer))
                 .before(progress::clear);
+        if (console.screen().isBrief()) {
+            narration.joiningBroadcasts(tell -> run.control().at(run.control().nanos(), () -> {
+                tell.run();
+                console.out().flush();
+            }));
+        }
         run.listener(new TraceSink() {
             @Override
             public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
@@ -374,6 +382,7 @@ final class LiveSession {
                 }
             }
         });
+        return Optional.of(narration);
     }
 
     private Document document(
