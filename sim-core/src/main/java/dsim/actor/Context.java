@@ -121,4 +121,12 @@ public interface Context<M, T> {
     default long requestBase() {
         return 0;
     }
+
+    /**
+     * Whether other processes run a part of this node's scenario. They may have been running for long, even if this node has no restored
+     * state, and they may have been started with other options. Internal: may change in any release.
+     */
+    default boolean hasOtherProcesses() {
+        return false;
+    }
 }

@@ -554,6 +554,11 @@ final class LiveNode implements Context<Object, Object> {
     }
 
     @Override
+    public boolean hasOtherProcesses() {
+        return io.script().hasOtherProcesses();
+    }
+
+    @Override
     public void emit(Observation observation) {
         log.effect(() -> "observes " + observation);
         log.emit(Kind.OBSERVATION, observation);

@@ -236,7 +236,8 @@ class LiveContractIT extends HostContract {
                                 .mapToObj(Word.Number::new)
                                 .collect(ImmutableList.toImmutableList()),
                         ImmutableList.of("a cue"),
-                        Optional.empty());
+                        Optional.empty(),
+                        false);
             }
             EmulatedNetwork network = new EmulatedNetwork(
                     SEED,
@@ -244,7 +245,7 @@ class LiveContractIT extends HostContract {
                     ImmutableMap.copyOf(Maps.transformValues(names, name -> Address.of(name, 1))),
                     faults,
                     new Targets(SEED, role -> List.of()));
-            return new Script(ImmutableList.of(), ImmutableList.of("the fault"), Optional.of(network));
+            return new Script(ImmutableList.of(), ImmutableList.of("the fault"), Optional.of(network), false);
         }
 
         @Override

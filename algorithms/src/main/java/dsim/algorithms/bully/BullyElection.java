@@ -22,6 +22,7 @@ import dsim.algorithms.election.LeaderProbes;
 import dsim.algorithms.election.Member;
 import dsim.algorithms.election.PendingTimer;
 import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.Strangers;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +73,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
     private final Set<Address> disconnected = new LinkedHashSet<>();
 
     private final KnownLeader leader;
+    private final Strangers strangers;
     private final PendingTimer<Timer> timer;
     private final LeaderProbes<BullyMessage, Timer> probes;
 
@@ -87,6 +89,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         this.config = config;
         this.context = context;
         this.leader = new KnownLeader(self, context);
+        this.strangers = new Strangers(electorate, context, this::announceIfLeader);
         this.timer = new PendingTimer<>(context);
         this.probes = new LeaderProbes<>(
                 new LeaderProbes.Protocol<>(
@@ -125,10 +128,16 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         } else if (config.options().elects(!isFirstLife || electorate.startsLate(self))) {
             elect();
         }
+        if (!isElecting() && !timer.isFor(Timer.GRACE_PERIOD) && config.bug() != Bug.OLD_LEADER) {
+            probes.lookForLeader();
+        }
     }
 
     @Override
     public void onMessage(Address from, BullyMessage message) {
+        if (!isAdmitted(from, message)) {
+            return;
+        }
         if (message instanceof Election) {
             onElection(from);
         } else if (message instanceof Ok) {
@@ -138,11 +147,26 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         } else if (message instanceof Probe) {
             probes.onProbe(from);
         } else if (message instanceof ProbeAnswer) {
-            probes.onAnswer();
+            probes.onAnswer(from);
         } else if (message instanceof StartElection) {
             onStartElection();
         } else {
             throw new AssertionError("unhandled: " + message);
+        }
+    }
+
+    private boolean isAdmitted(Address from, BullyMessage message) {
+        if (message instanceof Coordinator announcement) {
+            return strangers.admitsMembers(from, ImmutableList.of(announcement.leader()));
+        } else if (message instanceof Ok || message instanceof ProbeAnswer) {
+            return strangers.admitsAnswer(from);
+        }
+        return message instanceof StartElection || strangers.admitsSender(from);
+    }
+
+    private void announceIfLeader(Address to) {
+        if (leader.isSelf()) {
+            context.send(to, new Coordinator(self));
         }
     }
 

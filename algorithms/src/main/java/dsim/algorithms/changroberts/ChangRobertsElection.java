@@ -12,6 +12,7 @@ import dsim.algorithms.election.Electorate;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.KnownLeader;
 import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.Strangers;
 import java.util.Optional;
 
 /**
@@ -36,6 +37,7 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
     private boolean participates;
 
     private final KnownLeader leader;
+    private final Strangers strangers;
 
     /**
      * One node.
@@ -53,6 +55,7 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
         this.config = config;
         this.context = context;
         this.leader = new KnownLeader(self, context);
+        this.strangers = new Strangers(electorate, context, stranger -> {});
         this.next = electorate.successors(self).get(0).address();
     }
 
@@ -78,6 +81,9 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
 
     @Override
     public void onMessage(Address from, ChangRobertsMessage message) {
+        if (!isAdmitted(from, message)) {
+            return;
+        }
         if (message instanceof Election election) {
             onElection(election.candidate());
         } else if (message instanceof Coordinator announcement) {
@@ -87,6 +93,15 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
         } else {
             throw new AssertionError("unhandled: " + message);
         }
+    }
+
+    private boolean isAdmitted(Address from, ChangRobertsMessage message) {
+        if (message instanceof Election election) {
+            return strangers.admitsForwarded(from, election.candidate());
+        } else if (message instanceof Coordinator announcement) {
+            return strangers.admitsForwarded(from, announcement.leader());
+        }
+        return true;
     }
 
     private void onElection(ProcessId candidate) {

@@ -88,6 +88,9 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
 
     @Override
     public void onMessage(Address from, RaftInput message) {
+        if (context.hasOtherProcesses() && message instanceof OfTerm && !others.contains(from)) {
+            return; // a process with more nodes counts other majorities, so it must neither vote nor lead
+        }
         if (message instanceof OfTerm other && other.term() > term) {
             follow(other.term());
         }

@@ -78,7 +78,8 @@ public final class AddressFile {
 
     /** The plan of the process that runs these nodes. */
     public LivePlan applyTo(LivePlan plan, ImmutableSet<String> local) {
-        Placement placement = new Placement(local, ImmutableMap.copyOf(Maps.transformValues(lines, this::place)));
+        Placement placement = new Placement(
+                local, ImmutableMap.copyOf(Maps.transformValues(lines, this::place)), !local.containsAll(nodes));
         return new LivePlan(
                 plan.name(),
                 plan.definition(),

@@ -10,6 +10,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * Judges a live run that has left out the workload and the faults of its scenario. To tell whether a check has only missed this plan,
- * the scenario is simulated with and without the plan. That happens only if a check has not passed, or no node has taken a role.
+ * the scenario is simulated with and without the plan. That happens only if a check has not passed, or the nodes have been idle.
  */
 final class DroppedPlan {
 
@@ -65,16 +66,38 @@ final class DroppedPlan {
             return live;
         }
         RunResult excused = UntestedChecks.excuse(live, this::needsPlan, DroppedPlan::untested);
-        if (excused.outcome() != Status.PASS || !isRoleVacant || needsPlanForRole()) {
-            return excused;
+        return excused.outcome() == Status.PASS
+                ? idleness().map(idle -> vacuous(excused, idle)).orElse(excused)
+                : excused;
+    }
+
+    /** The vacuous verdict of a run whose nodes have not even begun their work. */
+    private Optional<Verdict> idleness() {
+        if (isRoleVacant) {
+            String advice = neverWithoutPlan(run -> !run.roles().isEmpty())
+                    ? ADVICE
+                    : "Check that the nodes can reach each other, or run for longer";
+            return Optional.of(idle("role-taken", "no node has taken a role such as leader")
+                    .advising(advice));
+        } else if (!hasSent(live) && neverWithoutPlan(DroppedPlan::hasSent)) {
+            return Optional.of(
+                    idle("message-sent", "no node has sent a message").advising(ADVICE));
         }
-        Verdict idle = Verdict.of(
-                        "role-taken",
-                        true,
-                        new Judged(0, "node"),
-                        live.virtualNanos(),
-                        "no node has taken a role such as leader")
-                .advising("Check that the nodes can reach each other, or run for longer");
+        return Optional.empty();
+    }
+
+    private static boolean hasSent(RunResult run) {
+        return Objects.requireNonNull(run.metrics().get("messages.sent"))
+                        .value()
+                        .orElse(0)
+                > 0;
+    }
+
+    private Verdict idle(String name, String explanation) {
+        return Verdict.of(name, true, new Judged(0, "node"), live.virtualNanos(), explanation);
+    }
+
+    private static RunResult vacuous(RunResult excused, Verdict idle) {
         return UntestedChecks.with(
                 excused,
                 Status.VACUOUS,

@@ -72,7 +72,7 @@ final class LiveJudge {
                 .size();
         // Events call the nodes by their names, so the parameters that checks read must do so too.
         Scenario named = RealTcp.applied(plan.scenario(registry, ImmutableMap.of()));
-        this.localJudge = plan.placement().map(placement -> new LocalJudge(placement, named, known));
+        this.localJudge = plan.placement().map(placement -> new LocalJudge(plan, named, known));
         this.evaluator = localJudge
                 .map(LocalJudge::newEvaluator)
                 .orElseGet(() ->
@@ -132,12 +132,15 @@ final class LiveJudge {
     }
 
     Script script() {
+        boolean hasOtherProcesses =
+                plan.placement().filter(Placement::actorsKnow).isPresent();
         return plan.isAsPlanned()
                 ? new Script(
                         ImmutableList.copyOf(Lists.transform(scenario.workload(), PlannedAction::message)),
                         ImmutableList.copyOf(Lists.transform(scenario.faults().entries(), FaultSchedule.Entry::text)),
-                        network)
-                : new Script(ImmutableList.of(), ImmutableList.of(), network);
+                        network,
+                        hasOtherProcesses)
+                : new Script(ImmutableList.of(), ImmutableList.of(), network, hasOtherProcesses);
     }
 
     /** Notes the effect of a fault. The restart at the end of a crash is no further effect. */

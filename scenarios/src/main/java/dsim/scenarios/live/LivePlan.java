@@ -3,6 +3,7 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithm.LiveMode;
 import dsim.check.Trigger;
 import dsim.codec.Transport;
 import dsim.codec.WebSocket;
@@ -134,6 +135,24 @@ public record LivePlan(
                 .flatMap(list -> ((Tree.Listing) list).items().stream())
                 .map(FlowText::of)
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /** Whether this process runs a server: a node that {@code dsim serve} could run, or that a parameter of the scenario names. */
+    boolean runsServer(Scenario scenario) {
+        Stream<String> servers = scenario.groups().stream()
+                .filter(group -> group.algorithm().isServer()
+                        || group.algorithm().liveModes().stream()
+                                .anyMatch(mode -> mode.command() == LiveMode.Command.SERVE))
+                .flatMap(group -> group.addresses().stream())
+                .map(Address::host);
+        return Stream.concat(servers, parameterValues()).anyMatch(this::runs);
+    }
+
+    private Stream<String> parameterValues() {
+        return YamlText.mapping(definition).orElseThrow().mappingsIn("nodes").values().stream()
+                .flatMap(group -> group.value("params").stream())
+                .map(Tree.Mapping.class::cast)
+                .flatMap(params -> params.entries().keySet().stream().flatMap(name -> params.text(name).stream()));
     }
 
     /** The checks that wait for a fault which this run leaves out. The scenario is the compiled definition. */

@@ -3,10 +3,13 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithm.SharedAggregates;
 import dsim.check.Judged;
+import dsim.check.Metric;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Numbers;
+import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Value;
 import dsim.fault.FaultSchedule;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Evaluates a process that runs only some nodes of a scenario. The checks, metrics and reports of an algorithm assume that they see every
- * node, so none of them runs. The result counts the local messages, says who was heard, and fails only if an actor has thrown an exception.
+ * node, so only the count of election messages runs. The result counts the local messages, says who was heard, and fails only if an actor has thrown an exception.
  */
 final class LocalJudge implements TraceSink {
 
@@ -34,6 +37,9 @@ final class LocalJudge implements TraceSink {
     private final Placement placement;
     private final Scenario scenario;
     private final RemoteTraffic traffic;
+    private final Mismatches mismatches;
+    private final LocalRequests requests;
+    private final Optional<Metric> electionMessages;
     private Consumer<String> output = warning -> {};
     private Optional<String> lostState = Optional.empty();
 
@@ -42,10 +48,17 @@ final class LocalJudge implements TraceSink {
      *
      * @param known the real addresses of the nodes by their simulated ones
      */
-    LocalJudge(Placement placement, Scenario scenario, ImmutableMap<Address, Address> known) {
-        this.placement = placement;
+    LocalJudge(LivePlan plan, Scenario scenario, ImmutableMap<Address, Address> known) {
+        this.placement = plan.placement().orElseThrow();
         this.scenario = scenario;
-        this.traffic = new RemoteTraffic(placement, known);
+        this.mismatches = new Mismatches(placement, scenario, known);
+        this.traffic = new RemoteTraffic(placement, known, mismatches, plan.runsServer(scenario));
+        this.requests = new LocalRequests(scenario);
+        this.electionMessages = scenario.algorithms().stream()
+                .flatMap(algorithm -> algorithm.metrics().stream())
+                .filter(metric -> metric.name().equals("election.messages"))
+                .findFirst()
+                .map(definition -> definition.metric().apply(new SharedAggregates()));
     }
 
     /** An evaluator that knows no algorithm, so that it computes only the digest and the counts of every run. */
@@ -69,6 +82,7 @@ final class LocalJudge implements TraceSink {
 
     void warnTo(Consumer<String> warnings, HostControl<?> host) {
         output = warnings;
+        mismatches.warnTo(warnings);
         host.at(0, () -> watchIsolation(host, false));
     }
 
@@ -85,7 +99,10 @@ final class LocalJudge implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
+        mismatches.on(event);
         traffic.on(event);
+        requests.on(event);
+        electionMessages.filter(count -> count.kinds().contains(event.kind())).ifPresent(count -> count.on(event));
         if (event.kind() == TraceEvent.Kind.PERSIST && lostState.isEmpty()) {
             lostState = Optional.of(
                     event.node().host() + " persists its state only in memory. A new process starts without that state,"
@@ -94,7 +111,7 @@ final class LocalJudge implements TraceSink {
         }
     }
 
-    /** Why the process has achieved nothing, if it has called others and heard nobody. */
+    /** Why the process has achieved nothing, if it needs other processes and has heard none. */
     Optional<String> isolation() {
         return traffic.isIsolated() ? Optional.of(traffic.isolation()) : Optional.empty();
     }
@@ -113,6 +130,11 @@ final class LocalJudge implements TraceSink {
                 "This process sent " + Numbers.counted(count(counted, "messages.sent"), "message") + " and received "
                         + Numbers.grouped(count(counted, "messages.delivered")) + ". All counts cover only "
                         + placement.names() + ".");
+        ImmutableList<Section> sections = ImmutableList.<Section>builder()
+                .add(answer, new Value.Fields(traffic::json).asSection())
+                .addAll(electionMessages.map(LocalJudge::electionCost).orElse(ImmutableList.of()))
+                .addAll(requests.sections())
+                .build();
         return new RunResult(
                 scenario,
                 counted.verdicts().isEmpty() ? Status.PASS : Status.FAIL,
@@ -123,10 +145,19 @@ final class LocalJudge implements TraceSink {
                 counted.ledger(),
                 counted.metrics(),
                 ImmutableList.of(),
-                ImmutableList.of(answer, new Value.Fields(traffic::json).asSection()),
+                sections,
                 ImmutableList.of(),
-                lostState.stream().collect(ImmutableList.toImmutableList()),
+                Stream.concat(mismatches.warnings().stream(), lostState.stream())
+                        .collect(ImmutableList.toImmutableList()),
                 counted.thrown());
+    }
+
+    private static ImmutableList<Section> electionCost(Metric messages) {
+        long sent = (long) messages.measurement().value().orElse(0);
+        return ImmutableList.of(
+                Answer.of("It sent " + Numbers.counted(sent, "election message")
+                        + ". Add up this number over all processes to get the cost of the elections."),
+                new Value.Fields(() -> ImmutableMap.of("electionMessagesSent", sent)).asSection());
     }
 
     private static long count(RunResult result, String metric) {

@@ -34,6 +34,7 @@ public record Recording(
     private static final String FORMAT = "recording";
     private static final String AS_PLANNED = "asPlanned";
     private static final String ONLY = "only";
+    private static final String OTHER_PROCESSES = "otherProcesses";
     private static final String WITH_NETWORK = "withNetwork";
 
     /** The first characters of every recording. */
@@ -50,7 +51,8 @@ public record Recording(
                 .putAll(plan.isAsPlanned() ? ImmutableMap.of(AS_PLANNED, true) : ImmutableMap.of())
                 .putAll(plan.hasNetwork() ? ImmutableMap.of(WITH_NETWORK, true) : ImmutableMap.of())
                 .putAll(plan.placement()
-                        .map(some -> ImmutableMap.of(ONLY, some.local().asList()))
+                        .map(some -> ImmutableMap.<String, Object>of(
+                                ONLY, some.local().asList(), OTHER_PROCESSES, some.actorsKnow()))
                         .orElse(ImmutableMap.of()))
                 .buildOrThrow();
     }
@@ -72,7 +74,9 @@ public record Recording(
     private static Optional<Placement> placement(Map<?, ?> header) throws BrokenRecordException {
         return header.containsKey(ONLY)
                 ? Optional.of(new Placement(
-                        ImmutableSet.copyOf(ScenarioChanges.items(header, ONLY, String.class)), ImmutableMap.of()))
+                        ImmutableSet.copyOf(ScenarioChanges.items(header, ONLY, String.class)),
+                        ImmutableMap.of(),
+                        Objects.equals(header.get(OTHER_PROCESSES), true)))
                 : Optional.empty();
     }
 

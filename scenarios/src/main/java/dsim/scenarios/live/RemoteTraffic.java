@@ -22,11 +22,15 @@ final class RemoteTraffic implements TraceSink {
 
     private static final int CALLERS_MAX = 8;
     private static final String START_OTHERS =
-            "Start the other processes with the same options and addresses. Start servers first, because a client may try only once";
+            "Start the other processes with the same scenario, --nodes, --seed and addresses. Start servers first, because a client may try only once";
 
     private record Expected(Address receiver, Class<?> type) {}
 
     private final Placement placement;
+    private final Mismatches mismatches;
+
+    /** Whether the local nodes need another process even if they call nobody. */
+    private final boolean needsPeers;
 
     /** The real addresses of all nodes by their simulated ones. */
     private final ImmutableMap<Address, Address> known;
@@ -42,8 +46,11 @@ final class RemoteTraffic implements TraceSink {
 
     private Optional<DisconnectCause.Kind> obstacle = Optional.empty();
     private boolean hasUnread;
+    private boolean hasFittingCaller;
 
-    RemoteTraffic(Placement placement, ImmutableMap<Address, Address> known) {
+    RemoteTraffic(Placement placement, ImmutableMap<Address, Address> known, Mismatches mismatches, boolean hasServer) {
+        this.mismatches = mismatches;
+        this.needsPeers = !hasServer && !known.keySet().stream().allMatch(placement::runs);
         this.placement = placement;
         this.known = known;
     }
@@ -78,6 +85,7 @@ final class RemoteTraffic implements TraceSink {
         }
         boolean isLocal =
                 expected.remove(new Expected(event.node(), event.subject().getClass())) || placement.runs(event.peer());
+        hasFittingCaller |= !isLocal && mismatches.fits(event.peer());
         if (!isLocal && callers.size() < CALLERS_MAX) {
             String address = event.peer().host();
             callers.add(address.substring(0, address.lastIndexOf(':')));
@@ -98,15 +106,19 @@ final class RemoteTraffic implements TraceSink {
         }
     }
 
-    /** Whether the local nodes have called other processes, and have heard nobody. */
+    /** Whether the local nodes need other processes, and have heard no process of the same run. */
     boolean isIsolated() {
-        return !called.isEmpty() && heard.isEmpty() && callers.isEmpty();
+        return (needsPeers || !called.isEmpty()) && heard.stream().noneMatch(mismatches::fits) && !hasFittingCaller;
     }
 
     /** The isolation and its likely cause, without the last full stop. */
     String isolation() {
-        return placement.names() + " called " + String.join(", ", names(called)) + ", but heard nobody. "
-                + likelyCause();
+        if (!heard.isEmpty() || !callers.isEmpty()) {
+            return placement.names()
+                    + " heard only processes with other nodes or identities. Start all processes with the same --nodes, --seed and addresses";
+        }
+        String calls = called.isEmpty() ? "" : " called " + String.join(", ", names(called)) + ", but";
+        return placement.names() + calls + " heard nobody. " + likelyCause();
     }
 
     private String likelyCause() {
@@ -116,7 +128,7 @@ final class RemoteTraffic implements TraceSink {
         if (hasUnread) {
             return "Messages have arrived that dsim cannot read, so check that all processes run the same scenario and the same code";
         } else if (onLoopback == listed.size()) {
-            return "Probably nobody was listening yet. " + START_OTHERS
+            return "Probably the others were not running, or had nothing to send yet. " + START_OTHERS
                     + ". On several machines, list their IP addresses instead of 127.0.0.1";
         } else if (onLoopback > 0) {
             return "Some nodes have a loopback address such as 127.0.0.1, which other machines cannot reach. List the IP addresses of all machines";

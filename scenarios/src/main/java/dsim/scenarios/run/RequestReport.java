@@ -19,8 +19,8 @@ import dsim.trace.MessageTypes;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Follows the client requests of a scenario, and reports those that are not done. */
-final class RequestReport {
+/** Follows the client requests of a scenario, and reports those that are not done. Internal: may change in any release. */
+public final class RequestReport {
     private static final int ROWS_MAX = 10;
 
     private final Scenario scenario;
@@ -61,6 +61,11 @@ final class RequestReport {
     }
 
     Optional<Section> table() {
+        return table(requests);
+    }
+
+    /** Lists the first requests that are not done; empty if all are done. */
+    public static Optional<Section> table(Requests requests) {
         ImmutableList<ClientRequest> rows = requests.notDone();
         if (rows.isEmpty()) {
             return Optional.empty();

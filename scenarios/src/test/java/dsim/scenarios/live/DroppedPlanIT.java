@@ -24,7 +24,7 @@ class DroppedPlanIT {
 
     /** An election on a ring of three costs 6 messages, so a bound of 7 fails with the request too. */
     @ParameterizedTest
-    @CsvSource({"6, PASS", "7, FAIL"})
+    @CsvSource({"6, VACUOUS", "7, FAIL"})
     void excusesOnlyAFailureThatTheRequestWouldPrevent(int messages, Status expected) throws EndpointException {
         assertEquals(expected, outcome("""
             nodes: {p: {run: ring, count: 3, params: {initial-leader: none, elect-on-start: false}}}
@@ -34,8 +34,17 @@ class DroppedPlanIT {
     }
 
     @Test
-    void doesNotAskForALongerRunIfOnlyTheRequestCouldMeetTheDeadline() throws EndpointException {
-        assertEquals(Status.PASS, outcome("""
+    void isVacuousIfOnlyTheRequestWouldCauseAMessage() throws EndpointException {
+        assertEquals(Status.VACUOUS, outcome("""
+            nodes: {p: {run: bully, count: 3, params: {initial-leader: highest, probe-every: never}}}
+            workload: [{at: 1s, do: elect, node: p1}]
+            expect: [{finally: leader-agreed}]
+            """));
+    }
+
+    @Test
+    void isVacuousIfOnlyTheRequestWouldStartAnElection() throws EndpointException {
+        assertEquals(Status.VACUOUS, outcome("""
             nodes: {p: {run: ring, count: 3, params: {initial-leader: none, elect-on-start: false}}}
             workload: [{at: 1s, do: elect, node: p1}]
             expect: [{eventually: leader-agreed, within: 9s}]

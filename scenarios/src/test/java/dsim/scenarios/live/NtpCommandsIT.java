@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Running;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -75,6 +77,23 @@ class NtpCommandsIT {
             assertThrows(SocketTimeoutException.class, () -> server.receive(packet));
         }
         assertTrue(run("replay ntp.rec").out().contains("identical"));
+    }
+
+    @Test
+    void askAnIpv6MemberAfterAnIpv4Member() throws IOException {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null, "there is no IPv6");
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+                DatagramSocket second = new DatagramSocket(0, InetAddress.getByName("::1"))) {
+            String first = "127.0.0.1:" + silent.getLocalPort();
+            run("live cristian " + first + " --dialect ntp --tries 1 --answer-within 1ms --set pool=['" + first
+                            + "','[::1]:" + second.getLocalPort() + "']")
+                    .assertSays(ExitCode.UNREACHABLE);
+
+            DatagramPacket request = new DatagramPacket(new byte[100], 100);
+            second.setSoTimeout(300_000);
+            second.receive(request);
+            assertEquals(48, request.getLength());
+        }
     }
 
     /** Only NTP limits {@code --every}, so the error shows the dialect. The invalid port ensures that nothing is ever sent. */

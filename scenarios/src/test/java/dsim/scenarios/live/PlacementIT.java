@@ -207,7 +207,7 @@ class PlacementIT {
     void showsNoStateThatNeedsTheWholeGroup() throws IOException {
         Addresses.write(directory, "n1", "n2", "n3");
         JsonNode live = json(
-                ExitCode.OK,
+                ExitCode.UNREACHABLE,
                 shell.run(only(
                         "n1",
                         "raft-leader-crash --nodes 3 --election-timeout 5min..6min --for 1ms --json --record n1.rec")));
@@ -215,6 +215,58 @@ class PlacementIT {
         Shell.Said state = shell.run("replay", "n1.rec", "--until", live.required("realNanos") + "ns");
 
         state.assertSays(ExitCode.OK, "n1 running n2 in another process n3 in another process");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uppercase-two-clients, server", "gcd.yaml, member", "files.yaml, origin"})
+    void letsAServerPassWithoutClients(String scenario, String server) throws IOException {
+        write("gcd.yaml", "{stop: {at: 1s}, nodes: {member: {run: gcd-member}, p: {run: gcd-member}}}");
+        write(
+                "files.yaml",
+                "{stop: {at: 1s}, nodes: {origin: {run: file-transfer, params: {server: origin}}, p: {run: file-transfer, params: {server: origin}}}}");
+        Addresses.write(directory, scenario.endsWith(".yaml") ? new String[] {server, "p"} : new String[] {server});
+
+        assertEquals(
+                List.of(),
+                strings(json(ExitCode.OK, shell.run(only(server, scenario + " --for 1ms --json"))), "heard"));
+    }
+
+    @Test
+    void listsOnlyItsOwnRequestsThatGotNoAnswer() throws IOException {
+        write("raft.yaml", """
+            stop: {at: 1h}
+            nodes: {p: {run: raft, count: 2}}
+            workload: [{at: 1ms, do: append, node: p, command: early}, {at: 30min, do: append, node: p1, command: late}]
+            """);
+        try (Running node = shell.start(only("p1", "raft.yaml --as-planned --json --record p1.rec"))) {
+            JsonNode report = json(
+                    ExitCode.UNREACHABLE,
+                    node.records(directory.resolve("p1.rec"), "is asked").stop());
+
+            assertEquals(
+                    List.of("unanswered"), report.required("requestsNotDone").findValuesAsString("outcome"));
+            assertTrue(report.required("requestsNotDone").toString().contains("early"));
+        }
+    }
+
+    /** Two laps round a ring of eight cost 16 messages, of which each node sends two. */
+    @Test
+    void countsItsShareOfTheElectionMessages() throws IOException {
+        Addresses.write(directory, "p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8");
+        String ring = "ring-process-five-starts --answer-within 5min --coordinator-within 10min --as-planned";
+        try (Running others = shell.start(only("p1,p2,p3,p4,p6,p7,p8", ring + " --json"))
+                        .prints("persists");
+                Running last = shell.start(only("p5", ring + " --record p5.rec"))) {
+            last.records(directory.resolve("p5.rec"), "receives Coordinator")
+                    .stop()
+                    .assertSays(ExitCode.OK, "Start p5 last", "sent 2 election messages");
+
+            assertEquals(
+                    14,
+                    json(ExitCode.OK, others.stop())
+                            .required("electionMessagesSent")
+                            .asInt());
+        }
     }
 
     @Test

@@ -9,8 +9,13 @@ import java.util.Optional;
  * @param requests the messages of clients
  * @param faults the subjects of the faults' events
  * @param network decides the fate of the datagrams between the nodes; empty if only the real network does
+ * @param hasOtherProcesses what the actors learn from {@link dsim.actor.Context#hasOtherProcesses}
  */
-public record Script(ImmutableList<Object> requests, ImmutableList<String> faults, Optional<EmulatedNetwork> network) {
+public record Script(
+        ImmutableList<Object> requests,
+        ImmutableList<String> faults,
+        Optional<EmulatedNetwork> network,
+        boolean hasOtherProcesses) {
 
-    public static final Script EMPTY = new Script(ImmutableList.of(), ImmutableList.of(), Optional.empty());
+    public static final Script EMPTY = new Script(ImmutableList.of(), ImmutableList.of(), Optional.empty(), false);
 }

@@ -23,6 +23,7 @@ import dsim.algorithms.chord.protocol.Peer;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -64,6 +65,11 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     private final ImmutableList<Peer> ring;
     private final IdSpace space;
     private final Calls calls;
+    private final RingDiscovery discovery;
+
+    /** The member that has answered the discovery. */
+    private Optional<Address> discovered = Optional.empty();
+
     private ImmutableList<Member> members;
     private int sessions;
     private int failedJoins;
@@ -82,6 +88,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         this.ring = ring;
         this.space = config.format().space();
         this.calls = new Calls(context, config.answerWithin(), false, this::onRequest);
+        this.discovery = new RingDiscovery(calls, this::onDiscovery);
         this.members = members(own);
     }
 
@@ -132,8 +139,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         if (isFirstStart && !ring.isEmpty()) {
             members.forEach(member -> member.createWithin(ring));
         } else if (isFirstStart && config.join().isEmpty() && context.self().equals(nodes.get(0))) {
-            members.get(0).create();
-            joinRest();
+            startAsFirstNode();
         } else {
             join();
         }
@@ -143,6 +149,23 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         config.lookupEvery()
                 .ifPresent(mean -> context.setTimer(new Timer.RandomLookup(), exponential("lookups", mean)));
         config.session().ifPresent(mean -> context.setTimer(new Timer.Fail(), exponential("session", mean)));
+    }
+
+    private void startAsFirstNode() {
+        if (context.hasOtherProcesses() && nodes.size() > 1) {
+            discovery.begin(members.get(0).self, nodes.subList(1, nodes.size()));
+        } else {
+            foundRing();
+        }
+    }
+
+    private void onDiscovery(Optional<Address> member) {
+        discovered = member;
+        if (member.isPresent()) {
+            join();
+        } else {
+            foundRing();
+        }
     }
 
     private Duration exponential(String purpose, Duration mean) {
@@ -163,8 +186,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         ImmutableList<Address> others =
                 nodes.stream().filter(node -> !node.equals(context.self())).collect(ImmutableList.toImmutableList());
         if (config.join().isEmpty() && others.isEmpty()) {
-            members.get(0).create();
-            joinRest();
+            foundRing();
             return;
         }
         Address contact = config.join().orElseGet(() -> contactAmong(others));
@@ -183,12 +205,13 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             return others.get(failedJoins / 2 % others.size());
         }
         return sessions == 0 && context.restoredState().isEmpty()
-                ? nodes.get(0)
+                ? discovered.orElse(nodes.get(0))
                 : context.random("contact").pick(others);
     }
 
     /** The further members of the first node join through the first one. */
-    private void joinRest() {
+    private void foundRing() {
+        members.get(0).create();
         members.stream()
                 .skip(1)
                 .forEach(member ->
@@ -197,8 +220,11 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     @Override
     public void onMessage(Address from, ChordMessage message) {
+        boolean isAnswer = message instanceof Envelope envelope && envelope.call() < 0;
         if (isAway) {
             return;
+        } else if (discovery.isRunning() && !isAnswer) {
+            discovery.postpone(() -> onMessage(from, message));
         } else if (message instanceof Envelope envelope) {
             onEnvelope(from, envelope);
         } else if (message instanceof Request request) {
@@ -296,6 +322,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     private void fail() {
         isAway = true;
         calls.clear();
+        discovery.cancel();
         members.stream().filter(Member::isMember).forEach(Member::forget);
         for (int i = 0; i < members.size(); i++) {
             context.cancelTimer(new Timer.Stabilise(i));

@@ -16,13 +16,16 @@ import dsim.scenarios.live.ScenarioChanges;
 import dsim.scenarios.live.UnsupportedFaults;
 import dsim.scenarios.live.WarmUp;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
+import dsim.scenarios.run.RunReport;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.DiagnosticFormatter;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -117,8 +120,21 @@ public final class LiveRunCommand implements Callable<Integer> {
         LivePlan plan = placement.place(isAsPlanned ? whole.asPlanned() : whole, scenario, console);
         return new LiveSession(console, options, files)
                 .ofUsersScenario(changes(reading, ImmutableList.of()))
-                .note(ignored(plan, scenario) + (options.atMost().isPresent() ? "" : ". Ctrl-C ends this process"))
+                .note(ignored(plan, scenario)
+                        + whoStartsLast(scenario)
+                        + (options.atMost().isPresent() ? "" : ". Ctrl-C ends this process"))
                 .run(plan, options.atMost());
+    }
+
+    /** A process sends its requests whether or not the other processes are running yet. */
+    private static String whoStartsLast(Scenario scenario) {
+        return scenario.withDrawnRequests().workload().stream()
+                .min(Comparator.comparing(PlannedAction::at))
+                .filter(first -> first.nodes().size() == 1)
+                .map(first -> ". Start " + first.nodes().get(0).host()
+                        + " last, and with --as-planned, because it gets the first request "
+                        + RunReport.time(first.at().toNanos()) + " after its own start")
+                .orElse("");
     }
 
     private ScenarioChanges changes(ParseResult reading, ImmutableList<String> unchecked) {

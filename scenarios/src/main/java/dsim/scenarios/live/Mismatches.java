@@ -1,0 +1,134 @@
+package dsim.scenarios.live;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Table;
+import dsim.actor.Address;
+import dsim.algorithms.election.Strangers.IdentitiesAgree;
+import dsim.algorithms.election.Strangers.IdentitiesDiffer;
+import dsim.network.DropReason;
+import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Scenario;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Warns if the processes of a scenario do not fit together, and names the likely cause. A warning has no final full stop. */
+final class Mismatches implements TraceSink {
+
+    private static final int SHOWN_MAX = 3;
+
+    private enum Symptom {
+        LOOPBACK,
+        OTHER_IP_VERSION,
+        UNLISTED_SENDER,
+        OTHER_IDENTITIES,
+        UNREADABLE
+    }
+
+    private final ImmutableMap<Address, Address> known;
+
+    /** Whether every message of this scenario comes from a listed address. Clients, and many protocols on TCP, use other ports. */
+    private final boolean areSendersListed;
+
+    private final boolean usesDatagrams;
+
+    private final Table<Symptom, Address, String> warnings = HashBasedTable.create();
+    private final Set<Address> withOtherIdentities = new HashSet<>();
+    private Consumer<String> output = warning -> {};
+
+    /**
+     * Checks the addresses at once, and the messages as they arrive.
+     *
+     * @param known the real addresses of the nodes by their simulated ones
+     */
+    Mismatches(Placement placement, Scenario scenario, ImmutableMap<Address, Address> known) {
+        this.known = known;
+        this.usesDatagrams = !scenario.groups().stream().allMatch(LivePlan::usesTcp);
+        this.areSendersListed = scenario.groups().stream().allMatch(Mismatches::sendsFromListedAddress);
+        Map<Address, Address> listening = Maps.filterValues(known, address -> address.port() != 0);
+        Maps.filterKeys(listening, placement::runs).forEach((node, own) -> checkAddress(node, own, listening.values()));
+    }
+
+    private static boolean sendsFromListedAddress(Group group) {
+        return LivePlan.listens(group)
+                && (!LivePlan.usesTcp(group) || group.program().transport().carriesSender());
+    }
+
+    private void checkAddress(Address node, Address own, Collection<Address> all) {
+        if (ThisMachine.has(own) && !all.stream().allMatch(ThisMachine::has)) {
+            warn(
+                    Symptom.LOOPBACK,
+                    node,
+                    node.host() + " listens at the loopback address " + own.host()
+                            + ", which nodes on other machines cannot reach. A machine's own name often resolves to loopback, so write its IP address in the file of addresses");
+        } else if (usesDatagrams && all.stream().anyMatch(other -> isIpv6(other) != isIpv6(own))) {
+            warn(
+                    Symptom.OTHER_IP_VERSION,
+                    node,
+                    node.host()
+                            + " cannot send datagrams to all nodes, because the file of addresses mixes IPv4 and IPv6. Use one IP version for all nodes");
+        }
+    }
+
+    private static boolean isIpv6(Address address) {
+        return address.host().contains(":");
+    }
+
+    /** Passes on the warnings so far, and each further warning when it arises. */
+    void warnTo(Consumer<String> receiver) {
+        output = receiver;
+        warnings.values().forEach(receiver);
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.DELIVER && areSendersListed && !known.containsKey(event.peer())) {
+            warn(
+                    Symptom.UNLISTED_SENDER,
+                    event.peer(),
+                    event.peer().host()
+                            + " sends messages, but is not in the file of addresses. That process probably has another --nodes, or another file");
+        } else if (event.kind() == TraceEvent.Kind.DROP && event.reason().equals(DropReason.MALFORMED.toString())) {
+            warn(
+                    Symptom.UNREADABLE,
+                    event.node(),
+                    event.node().host()
+                            + " sends messages that this process cannot read. It probably runs another scenario, or other code");
+        } else if (event.subject() instanceof IdentitiesDiffer differ) {
+            withOtherIdentities.add(differ.sender());
+            String named = Joiner.on(", ").join(Iterables.limit(differ.named(), SHOWN_MAX));
+            warn(
+                    Symptom.OTHER_IDENTITIES,
+                    differ.sender(),
+                    differ.sender().host() + " uses an unknown identity, so its message about " + named
+                            + " was ignored. The two processes probably differ in --seed or --nodes");
+        } else if (event.subject() instanceof IdentitiesAgree agree) {
+            withOtherIdentities.remove(agree.sender());
+        }
+    }
+
+    private void warn(Symptom symptom, Address node, String warning) {
+        Map<Address, String> similar = warnings.row(symptom);
+        if (similar.size() < SHOWN_MAX && similar.putIfAbsent(node, warning) == null) {
+            output.accept(warning);
+        }
+    }
+
+    /** Whether a sender may belong to the same run, as far as its messages show. */
+    boolean fits(Address sender) {
+        return (known.containsKey(sender) || !areSendersListed) && !withOtherIdentities.contains(sender);
+    }
+
+    ImmutableList<String> warnings() {
+        return ImmutableList.copyOf(warnings.values());
+    }
+}

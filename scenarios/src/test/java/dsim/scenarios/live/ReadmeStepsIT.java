@@ -1,0 +1,56 @@
+package dsim.scenarios.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Addresses;
+import dsim.scenarios.testkit.Running;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The live commands of the README explain themselves. */
+class ReadmeStepsIT {
+
+    @TempDir
+    private Path directory;
+
+    private Running start(String line) {
+        return Shell.in(directory).start(line.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"largest, smallest", "smallest, largest"})
+    void offerBotsAndTheOtherOrder(String order, String other) {
+        try (Running gcd = start("serve gcd --port 0 --members 2");
+                Running member = start("live bully 127.0.0.1:" + gcd.port()
+                        + " --identity 9,1000000 --answer-within 5min --coordinator-within 10min --order " + order)) {
+            Shell.Said said = member.prints("only greet").stop();
+
+            said.assertSays(ExitCode.OK, "--bots", "--order " + other);
+            assertFalse(said.out().contains("Unexpected message"), said.out());
+        }
+    }
+
+    /** No event follows the broadcast, so its row must not wait for one. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"--brief | to p1, p2, p3 | 1", "--details | to p3 | 3"})
+    void tellABroadcastInOneRowOnlyInTheShortForm(String form, String end, int rows) throws IOException {
+        Addresses.write(directory, "p1", "p2", "p3", "p4");
+        try (Running leader = Shell.in(directory).start(Addresses.only("p4", "bully-leader-crash --nodes 4 " + form))) {
+            String printed = leader.prints("p4 sends COORDINATOR " + end).stop().out();
+
+            assertEquals(
+                    rows,
+                    printed.lines()
+                            .filter(line -> line.contains("sends COORDINATOR"))
+                            .count());
+        }
+    }
+}
