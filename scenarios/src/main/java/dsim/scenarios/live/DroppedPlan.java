@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Status;
@@ -10,6 +11,8 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -97,14 +100,14 @@ final class DroppedPlan {
         return Verdict.of(name, true, new Judged(0, "node"), live.virtualNanos(), explanation);
     }
 
+    /** The idleness explains all untested checks, so its advice is given once, with the first of them. */
     private static RunResult vacuous(RunResult excused, Verdict idle) {
-        return UntestedChecks.with(
-                excused,
-                Status.VACUOUS,
-                ImmutableList.<Verdict>builder()
-                        .addAll(excused.verdicts())
-                        .add(idle)
-                        .build());
+        List<Verdict> verdicts = new ArrayList<>(excused.verdicts());
+        verdicts.add(idle);
+        verdicts.replaceAll(verdict -> verdict.advising(""));
+        int first = Iterables.indexOf(verdicts, Verdict::isVacuous);
+        verdicts.set(first, verdicts.get(first).advising(idle.advice()));
+        return UntestedChecks.with(excused, Status.VACUOUS, ImmutableList.copyOf(verdicts));
     }
 
     private boolean isTestableWithoutPlan(int check) {

@@ -94,6 +94,10 @@ public final class LiveRunReport {
         Document report = own.map(it -> world == RunReport.World.LIVE ? it : withRun(it, ofRun))
                 .orElse(ofRun);
         report = plan.namingLeftOutFaults(report, result.run().scenario());
+        if (result.isolation().isPresent() && !isTruncated) {
+            // A failure replaces the answer, but the counts and the lost requests of an isolated process still matter.
+            report = report.with(Answer.in(result.run().sections()));
+        }
         if (hasUsersChecks) {
             report = Untested.of(changes.setAside())
                     .addTo(

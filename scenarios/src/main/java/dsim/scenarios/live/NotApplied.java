@@ -54,7 +54,7 @@ final class NotApplied {
             parts.put("expect", "the checks, which need a view of all nodes");
         }
         if (plan.placement().isPresent() && !scenario.measures().isEmpty()) {
-            parts.put("measure", "the algorithm's metrics");
+            parts.put("measure", "the algorithm's metrics of the whole group");
         }
         return parts.buildOrThrow();
     }

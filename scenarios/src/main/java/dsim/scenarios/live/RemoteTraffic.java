@@ -145,7 +145,7 @@ final class RemoteTraffic implements TraceSink {
         }
         List<String> silent = names(Sets.difference(called, heard));
         return placement.names() + " heard " + (senders.isEmpty() ? "no other process" : String.join(", ", senders))
-                + (silent.isEmpty() || !callers.isEmpty()
+                + (silent.isEmpty() || heard.isEmpty() || !callers.isEmpty()
                         ? "."
                         : ", but got no message from " + String.join(", ", silent) + ".");
     }

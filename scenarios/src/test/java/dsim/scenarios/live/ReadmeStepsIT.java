@@ -9,6 +9,7 @@ import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,18 @@ class ReadmeStepsIT {
             said.assertSays(ExitCode.OK, "--bots", "--order " + other);
             assertFalse(said.out().contains("Unexpected message"), said.out());
         }
+    }
+
+    @Test
+    void blameTheSizeOfADatagramAndNotTheRoute() {
+        try (Running server = start("serve uppercase --port 0");
+                Running client = start("live uppercase 127.0.0.1:" + server.port() + " " + "a".repeat(65_508)
+                        + " --record large.rec")) {
+            client.records(directory.resolve("large.rec"), "(?i)oversize")
+                    .stop()
+                    .assertSays(ExitCode.UNREACHABLE, "65,507");
+        }
+        Shell.in(directory).run("replay", "large.rec").assertSays(ExitCode.OK, "identical");
     }
 
     /** No event follows the broadcast, so its row must not wait for one. */
