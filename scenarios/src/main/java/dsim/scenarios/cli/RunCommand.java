@@ -291,15 +291,16 @@ final class RunCommand implements Callable<Integer> {
     /** Prints the report: to standard error if standard output carries a machine-readable log. */
     private void print(RunReport report, Kept kept, RunResult result, UnaryOperator<Document> remarks) {
         EventLimit.remedy(result).ifPresent(remedy -> report.next(console.call().with(withOverride(remedy))));
-        if (investigation.needsHunt(result)) {
-            kept.directory().ifPresent(saved -> report.next(FailureLook.hunt(console, saved, result)));
-        }
+
         report.fact(Facts.fact("record", kept.says()))
                 .next(console.call()
                         .with(kept.directory()
                                 .map(directory -> Consent.replay(directory, result.scenario()))
                                 .orElseGet(this::again)));
         Suspect.of(result).ifPresent(node -> report.next(console.call().with(again("--debug", node))));
+        if (investigation.needsHunt(result)) {
+            kept.directory().ifPresent(saved -> report.next(FailureLook.hunt(console, saved, result)));
+        }
         Document document = remarks.apply(report.document());
         if (files.isJson()) {
             files.print(console, document);

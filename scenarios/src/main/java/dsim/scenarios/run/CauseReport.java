@@ -24,6 +24,7 @@ import java.util.Optional;
 record CauseReport(RunResult result, Causes causes) {
 
     private static final int OTHERS_MAX = 3;
+    private static final int SUSPECTS_MAX = 6;
 
     ImmutableList<Section> ofVacuousRun() {
         return ImmutableList.of(
@@ -38,7 +39,7 @@ record CauseReport(RunResult result, Causes causes) {
         if (enough.isEmpty()) {
             return Answer.of(withoutAnyFault());
         }
-        return Answer.of(enough(enough), causes.others().isEmpty() ? "" : without(others("other faults")));
+        return Answer.of(enough(enough), causes.others().isEmpty() ? "" : without(others()));
     }
 
     private boolean hasFailed() {
@@ -97,21 +98,26 @@ record CauseReport(RunResult result, Causes causes) {
         if (causes.others().isEmpty()) {
             return "";
         }
+        List<String> names = new ArrayList<>();
+        causes.others().stream().limit(SUSPECTS_MAX).map(this::name).forEach(names::add);
+        if (causes.others().size() > SUSPECTS_MAX) {
+            names.add(Numbers.counted(causes.others().size() - SUSPECTS_MAX, "more fault"));
+        }
         String reason = result.scenario().hasPrograms()
-                ? "dsim has not tried the programs without "
-                : "Within its limit of reruns, dsim has not found the cause among ";
-        return reason + others("faults") + ".";
+                ? "dsim does not rerun programs to find the cause."
+                : "dsim's reruns have not isolated the cause.";
+        return reason + " The run had " + listed(names) + ".";
     }
 
     /** Names the other suspects, or counts them if they are many. */
-    private String others(String noun) {
+    private String others() {
         List<Disturbance> others = causes.others();
         if (others.size() <= OTHERS_MAX) {
             return listed(Lists.transform(others, this::name));
         }
         List<String> names = new ArrayList<>();
         others.stream().filter(Noise.class::isInstance).map(this::name).forEach(names::add);
-        names.add("the " + Numbers.grouped(others.size() - names.size()) + " " + noun);
+        names.add("the " + Numbers.grouped(others.size() - names.size()) + " other faults");
         return listed(names);
     }
 
