@@ -67,11 +67,11 @@ class OrdinaryRunsIT {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"{at: 1s, do: get, node: n1, key: a} | 0", "'' | 5"})
+            value = {"{at: 1s, do: get, node: n, key: a} | 0", "'' | 5"})
     void excusesALiveCheckOnlyIfItsWorkloadWasIgnored(String workload, int exitCode) throws IOException {
         dsim(
-                        "live run --for 50ms",
-                        "nodes: {n: {run: raft, count: 2}}, workload: [" + workload
+                        "live run --for 900ms",
+                        "nodes: {n: {run: raft, params: {election-timeout: 1ms..2ms}}}, workload: [" + workload
                                 + "], expect: [{linearizable: map}]")
                 .assertSays(exitCode, "'linearizable map' was not tested");
     }

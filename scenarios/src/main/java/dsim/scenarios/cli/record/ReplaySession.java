@@ -11,6 +11,7 @@ import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.Narration;
 import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.option.DebugOption;
@@ -147,9 +148,12 @@ public final class ReplaySession implements Closeable {
         RecordingReplay replay = new RecordingReplay(file, console.clock()::read);
         boolean narrates = story.isAsked() || (!console.screen().isBrief() && !files.isJson());
         if (narrates) {
-            sinks.add(narration
-                    .begin(scenario)
-                    .following(story.nodes(scenario))
+            Narration events = narration.begin(scenario);
+            if (console.screen().isBrief() && story.nodes(scenario).isEmpty()) {
+                events.joiningBroadcasts(
+                        tell -> {}); // nobody waits for these rows, so the next sentence may end a broadcast
+            }
+            sinks.add(events.following(story.nodes(scenario))
                     .remarking(RemoteSentences.of(file.header().plan(), scenario))
                     .adding(replay.sentences())
                     .listening(Maps.filterValues(file.header().addresses(), address -> address.port() != 0)));
