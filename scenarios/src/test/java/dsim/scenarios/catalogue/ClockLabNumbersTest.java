@@ -35,7 +35,7 @@ class ClockLabNumbersTest {
             "laptop 00:00:01.200000 800 ms 400 ms 00:00:01.600000 0 s",
             "phone +120 s -119.96 s +40 ms 180 ms",
             "laptop -45 s +45 s 0 s 1.2 s",
-            "up to 40 ms."
+            "phone is off by +40 ms"
         };
         WorkedExample.of(
                         directory,

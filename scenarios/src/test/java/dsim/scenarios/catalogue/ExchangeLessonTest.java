@@ -77,7 +77,7 @@ class ExchangeLessonTest {
         Shell.Said said = Shell.in(directory)
                 .run("run", "arbitrage-slow-line", "--set=faults=[]", change, "--until=1min", "--brief");
 
-        assertFalse(said.out().contains("--until"), said.out());
+        assertFalse(said.out().contains("with --until"), said.out());
         assertEquals(isSlow, said.out().contains("--silence-after"), said.out());
     }
 

@@ -49,8 +49,8 @@ class RestartsAndLateStartsTest {
     @CsvSource(delimiter = '|', textBlock = """
             faults=[{at: 500ms, for: 2s, partition: [[p3], all]}] | p3 (3) knows no leader
             faults=[{at: 500ms, for: 9s, partition: [[p5], all]}] | p1 (1) knows no leader
-            faults=[{at: 1035ms, crash: p8}]                      | p8, which is down
-            workload=[]                                           | no node has started an election
+            faults=[{at: 1035ms, crash: p8}]                      | no running node has won
+            workload=[]                                           | No node has started an election
             """)
     void aFailedElectionSaysWhoWaitsForWhat(String change, String cause) {
         WorkedExample.of(directory, RING, change).hasVerdict("fail").prints(cause);

@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import dsim.document.Answer;
 import dsim.document.Status;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
@@ -139,10 +137,10 @@ class WhatIfTest {
         // A failure moves the lab's other results to the details.
         String told = goal.isReached()
                 ? words
-                : Answer.in(new RunReport(result).document().sections())
-                        .sentences()
-                        .toString()
-                        .replace('\u00a0', ' ');
+                : Shell.in(directory)
+                        .run("run", lab.scenario, "--details", "--seed=" + seed, "--set", change)
+                        .out()
+                        .replaceAll("\\s+", " ");
         goal.facts().forEach(fact -> assertTrue(told.contains(fact), fact + " is missing in " + answer));
 
         assertTrue(answer.lines().allMatch(line -> line.length() <= 80), answer);
