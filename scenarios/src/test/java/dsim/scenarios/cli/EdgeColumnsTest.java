@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** An edge table with further columns gives the fit of its two columns of nodes, or is warned of or refused with an option that does. */
+/** An edge table with further columns gives the fit of its two columns of nodes, or is refused with an option that does. */
 class EdgeColumnsTest {
     private static final int NODES = 300;
 
@@ -30,25 +30,30 @@ class EdgeColumnsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "id,edge1_id,edge2_id,node1_id,node2_id,capacity | N,K,K,U,V,K | node1_id,node2_id | true",
-                "channel,left,right,capacity | cN,pU,pV,K | left,right | true",
-                "round;sender;receiver | W;U;V | sender,receiver | false",
-                "caller,time,callee | U,T,V | caller,callee | true",
-                "time,amount,payer,payee | T,W,U,V | payer,payee | true",
-                "id,parent,child | N,U,V | parent,child | false",
-                "t,peer,neighbour | W,U,V | peer,neighbour | false",
-                "t,peer,neighbour | W,-U,-V | peer,neighbour | false",
-                "nr,a,b | N,U,V | a,b | false",
-                "fee1,fee2,node1_id,node2_id | W,W,U,V | node1_id,node2_id | true",
-                "round,left,right | W,U,V | left,right | false",
-                "node1_id,node1_name,node2_id,node2_name | U,pU,V,pV | node1_id,node2_id | true",
-                "'' | T U V | 2,3 | true",
-                "'' | N,U,V,W | 2,3 | false",
+                "id,edge1_id,edge2_id,node1_id,node2_id,capacity | N,K,K,U,V,K | node1_id,node2_id",
+                "channel,left,right,capacity | cN,pU,pV,K | left,right",
+                "round;sender;receiver | W;U;V | sender,receiver",
+                "caller,time,callee | U,T,V | caller,callee",
+                "time,amount,payer,payee | T,W,U,V | payer,payee",
+                "id,parent,child | N,U,V | parent,child",
+                "t,peer,neighbour | W,U,V | peer,neighbour",
+                "t,peer,neighbour | W,-U,-V | peer,neighbour",
+                "Round,Team 1,Team 2 | W,pU,pV | Team 1,Team 2",
+                "nr,a,b | N,U,V | a,b",
+                "fee1,fee2,node1_id,node2_id | W,W,U,V | node1_id,node2_id",
+                "id,parent_id,sender,receiver | N,W,pU,pV | sender,receiver",
+                "round,left,right | W,U,V | left,right",
+                "node1_id,node1_name,node2_id,node2_name | U,pU,V,pV | node1_id,node2_id",
+                "'' | T U V | 2,3",
+                "'' | N,U,V,W | 2,3",
             })
-    void offersTheColumnsOfTheNodes(String header, String layout, String ends, boolean isRefused) throws IOException {
+    void findsTheColumnsOfTheNodes(String header, String layout, String ends) throws IOException {
         double alpha = fit(measure("", "U V")).get("alpha").asDouble();
 
-        measure(header, layout).assertSays(isRefused ? ExitCode.USAGE : ExitCode.OK, "--column " + ends);
+        Shell.Said said = measure(header, layout);
+
+        assertEquals(alpha, fit(said).get("alpha").asDouble());
+        said.assertSays(ExitCode.OK, ends.replace(",", " and "));
 
         JsonNode named = fit(measure(header, layout, "--column", ends));
         assertEquals(NODES, named.get("n").asInt());
@@ -62,6 +67,11 @@ class EdgeColumnsTest {
                 "'' | U V W",
                 "'' | U V W T",
                 "'' | U,V,N",
+                "'' | U V 0\tT",
+                "'' | pU pV\tT",
+                "'' | U\tV R",
+                "'' | T\tU V",
+                "'' | U 7\tV 7",
                 "'' | U,V,W,W",
                 "left,right,first_seen,last_seen | U,V,T,T",
                 "node1_id,node2_id,edge1_id,edge2_id | U,V,K,K",
@@ -82,23 +92,20 @@ class EdgeColumnsTest {
             delimiter = '|',
             value = {
                 "'' | N V | ' W' | true",
-                "id,left,right | N,U | ,900V | true",
                 "id,boss,weight | N,V | ,W | false",
                 "client,server,src_port,dst_port | cU,sV | ,K,80 | true",
-                "row,col,value | N,V | ,W | true",
-                "id,parent_id,sender,receiver | N,V | ,pU,pW | true",
+                "row,col,value | N,V | ,W | false",
                 "author,forum,id,parent_id | aU,fW | ,N,V | true",
-                "id,parent_id,age | N,W | ,U | true",
-                "index,user,item | N,uU | ,iV | true",
-                "id,parent,age | N,V | ,W | true",
-                "node,neighbour,sent,received | N,V | ,U,U | true",
+                "id,parent_id,age | N,W | ,U | false",
+                "id,parent,age | N,V | ,W | false",
+                "node,neighbour,sent,received | N,V | ,U,U | false",
                 "employee,boss,weight | N,V | ,W | false",
                 "new,old,start,end | N,V | ,T,T | false",
                 "'' | U 900V | ' W' | true",
                 "author,paper,cites,reads | aU,pV | ,W,W | true",
                 "round,player,score | N,V | ,W | true",
-                "step,next,a,b | U,V | ,W,W | true",
-                "client,server,sent,received | cN,sV | ,W,W | true",
+                "step,next,a,b | U,V | ,W,W | false",
+                "client,server,sent,received | cN,sV | ,W,W | false",
                 "u,v,w | U,V | ,R | false",
                 "peer,neighbour,latency | pU,pV | ,W | false",
                 "user,item,rating,time | U,iV | ,R,T | false",
@@ -124,12 +131,34 @@ class EdgeColumnsTest {
         measure("left,right,weight", "U,V,W", "--column", ends).assertSays(ExitCode.USAGE);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "id,parent_id,sender,receiver | N,V,pU,pW | sender,receiver",
+                "id,left,right | N,U,900V | left,right",
+                "index,user,item | N,uU,iV | user,item"
+            })
+    void refusesATableWithTwoPossibleGraphs(String header, String layout, String ends) throws IOException {
+        measure(header, layout).assertSays(ExitCode.USAGE, "--column " + ends);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"round,sender,receiver | W,pU,pV", "round,node,peer | W,U,V", "'' | pU,W,pV", "'' | U V 0\tT"})
+    void takesNoColumnOfAnEdgeTableForMeasurements(String header, String layout) throws IOException {
+        write(header, layout);
+
+        Shell.in(directory).run("measure", "powerlaw", "table.csv").assertSays(ExitCode.USAGE, "--edges");
+    }
+
     private static JsonNode fit(Shell.Said said) {
         said.assertSays(ExitCode.OK);
         return new ObjectMapper().readTree(said.out());
     }
 
-    private Shell.Said measure(String header, String layout, String... options) throws IOException {
+    private void write(String header, String layout) throws IOException {
         Random random = new Random(5);
         List<Integer> ends = new ArrayList<>(List.of(0));
         List<String> rows = new ArrayList<>(List.of(header));
@@ -145,6 +174,10 @@ class EdgeColumnsTest {
                     .replace("K", "" + 2 * row));
         }
         Files.write(directory.resolve("table.csv"), rows);
+    }
+
+    private Shell.Said measure(String header, String layout, String... options) throws IOException {
+        write(header, layout);
         String[] command = {"measure", "powerlaw", "table.csv", "--edges", "--bootstrap", "0", "--json"};
         return Shell.in(directory).run(ObjectArrays.concat(command, options, String.class));
     }

@@ -1,0 +1,79 @@
+package dsim.reports.graphfile;
+
+import com.google.common.collect.ImmutableMultiset;
+import dsim.reports.table.Cells;
+import dsim.reports.table.TableRow;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** One column of a table that may contain the nodes of a graph. */
+final class ColumnValues {
+    /** Seconds or milliseconds since 1970, or a date. */
+    private static final Pattern TIME = Pattern.compile("1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*");
+
+    private static final Pattern FRACTION = Pattern.compile("-?\\d*[.,]0*[1-9]\\d*");
+    private static final Pattern ATTRIBUTE = Pattern.compile(
+            "(weight|value|cost|count|amount|score|rating|capacity|distance|length|latency|duration|age|sent|received|time|timestamp|date|year|round)s?");
+
+    /** A column with at most so many different values may contain labels or ratings. */
+    static final int LABELS_MAX = 10;
+
+    final int index;
+    final String name;
+    final List<String> cells;
+    final ImmutableMultiset<String> values;
+
+    /** The different values in rising order; empty unless all values are numbers. */
+    private final double[] numbers;
+
+    ColumnValues(int index, String name, List<TableRow> rows) {
+        this.index = index;
+        this.name = name;
+        this.cells = rows.stream()
+                .map(row -> Cells.withoutPointZero(row.cell(index)))
+                .toList();
+        this.values = ImmutableMultiset.copyOf(cells);
+        List<String> filled = values.elementSet().stream()
+                .filter(cell -> !Cells.isMissing(cell))
+                .toList();
+        this.numbers = filled.stream().allMatch(cell -> Cells.isDigits(cell.startsWith("-") ? cell.substring(1) : cell))
+                ? filled.stream().mapToDouble(Double::parseDouble).sorted().toArray()
+                : new double[0];
+    }
+
+    int distinct() {
+        return values.elementSet().size();
+    }
+
+    boolean isNumeric() {
+        return numbers.length > 0;
+    }
+
+    /** Whether each value occurs once, like the ids of edges or the children in a tree. */
+    boolean isKey() {
+        return distinct() == cells.size();
+    }
+
+    /** Whether the column describes the edges: by its name, or because it contains times or fractions. */
+    boolean isAttribute() {
+        return ATTRIBUTE.matcher(Cells.key(name)).matches()
+                || values.elementSet().stream()
+                        .allMatch(cell -> TIME.matcher(cell).matches())
+                || values.elementSet().stream()
+                        .anyMatch(cell -> FRACTION.matcher(cell).matches());
+    }
+
+    /** The share of this column's different numbers that lie within the range of another column; 1 for names. */
+    double shareInRangeOf(ColumnValues other) {
+        if (!isNumeric() || !other.isNumeric()) {
+            return 1;
+        }
+        double low = other.numbers[0];
+        double high = other.numbers[other.numbers.length - 1];
+        return (double) Arrays.stream(numbers)
+                        .filter(number -> low <= number && number <= high)
+                        .count()
+                / numbers.length;
+    }
+}
