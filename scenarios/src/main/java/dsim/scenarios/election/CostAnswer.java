@@ -39,7 +39,7 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
                 ofRuns(
                         "the nodes agreed, but a check of the scenario failed",
                         trial -> trial.failure().filter(any -> trial.hasAgreed())),
-                ofRuns("the faults left another number of live nodes", CostAnswer::otherSize),
+                ofRuns("another number of nodes was live, so nothing was counted", CostAnswer::otherSize),
                 fixedSize(),
                 period(),
                 "Bully and ring are the textbook's worst cases, which include messages to the dead leader."
@@ -61,7 +61,7 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
         CostRow last = Iterables.getLast(rows);
         String with = "With " + last.setup().phrase() + ", ";
         if (last.trials().stream().allMatch(trial -> trial.count().isEmpty())) {
-            return with + "no leader crashed, so there was no election to count.";
+            return with + "no run went as planned, so dsim could not count the election.";
         } else if (last.agreed().isEmpty()) {
             return with + "no run agreed on a leader.";
         }
@@ -104,10 +104,12 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
     }
 
     private static Optional<String> otherSize(Trial trial) {
-        return trial.count()
-                .map(ElectionCount::live)
-                .filter(live -> live != trial.setup().size())
-                .map(live -> Numbers.counted(live, "live node"));
+        ElectionCount count = trial.observed();
+        String cause = count.leadersAtCrash() > 1
+                ? ", because " + count.leadersAtCrash()
+                        + " nodes led when the crash came. Make sure that dsim sees when a node stops leading"
+                : "";
+        return Optional.of(Numbers.counted(count.live(), "live node") + cause).filter(any -> trial.hasOtherSize());
     }
 
     private String missedCrashes() {
@@ -116,7 +118,7 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
                 : "the crashed node did not lead. Write 'crash: leader' to hit the leader at any size";
         return ofRuns(
                 "no leader crashed, so nothing was counted",
-                trial -> Optional.of(cause).filter(any -> trial.count().isEmpty()));
+                trial -> Optional.of(cause).filter(any -> trial.hasMissedLeader()));
     }
 
     private String silence() {

@@ -122,12 +122,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     private Table runs() {
         Table.Columns<Trial> table = Table.of("runs", "Runs", trials())
-                .numbers(
-                        "live",
-                        "live",
-                        trial -> trial.count()
-                                .map(ElectionCount::live)
-                                .orElse(trial.setup().size()))
+                .numbers("live", "live", trial -> trial.setup().size())
                 .numbers("loss", "loss", trial -> loss(trial.setup()))
                 .numbers("seed", "seed", trial -> new Value.Whole(BigInteger.valueOf(trial.seed())))
                 .numbers("agreed", "agreed", trial -> trial.hasAgreed() ? 1 : 0)

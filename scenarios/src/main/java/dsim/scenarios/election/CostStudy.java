@@ -123,9 +123,9 @@ public final class CostStudy {
         Scenario scenario = planned.setup().scenario().withSeed(Seed.of(planned.seed()));
         ElectionCounter counter = new ElectionCounter(scenario, experiment.crashesLeader());
         RunResult run = simulator.run(scenario, counter.sinks());
-        Optional<ElectionCount> count =
-                Optional.of(counter.result(run)).filter(each -> each.hasLeaderCrashed() == experiment.crashesLeader());
-        return new Trial(planned.setup(), planned.seed(), count, Trial.failureOf(run));
+        ElectionCount count = counter.result(run);
+        boolean hasMissedLeader = experiment.crashesLeader() && !count.hasLeaderCrashed();
+        return new Trial(planned.setup(), planned.seed(), count, hasMissedLeader, Trial.failureOf(run));
     }
 
     /** The command for the smallest run that went wrong, or else for a run of the largest size. */

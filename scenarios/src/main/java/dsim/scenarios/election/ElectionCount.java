@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The election of one run.
  *
- * @param hasLeaderCrashed whether the count began at a crash of the leader; otherwise it covers the whole run
+ * @param leadersAtCrash how many nodes led when the count began at a crash; 0 if the count covers the whole run
  * @param live the electing nodes that had started, and were not crashed, when the count ended
  * @param counted the messages of the election, by type
  * @param others the other messages of the same period, by type
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param objection why the nodes did not agree when the count ended; empty if they did
  */
 record ElectionCount(
-        boolean hasLeaderCrashed,
+        int leadersAtCrash,
         long fromNanos,
         long untilNanos,
         int live,
@@ -30,6 +30,10 @@ record ElectionCount(
      * @param messages the messages that were counted until then
      */
     record Agreement(double seconds, int messages) {}
+
+    boolean hasLeaderCrashed() {
+        return leadersAtCrash > 0;
+    }
 
     int messages() {
         return counted.size();

@@ -41,6 +41,7 @@ final class ElectionCounter {
     private final Multiset<String> counted = LinkedHashMultiset.create();
     private final Multiset<String> others = LinkedHashMultiset.create();
     private OptionalLong crashNanos = OptionalLong.empty();
+    private int leadersAtCrash;
     private long lastStartNanos;
     private long nowNanos;
     private boolean hasRecognizedMessage;
@@ -131,6 +132,7 @@ final class ElectionCounter {
         live.remove(node);
         if (awaitsCrash && crashNanos.isEmpty() && leaders.holders().contains(node)) {
             crashNanos = OptionalLong.of(nowNanos);
+            leadersAtCrash = leaders.holders().size();
             agreement = Optional.empty();
             counted.clear();
             others.clear();
@@ -196,7 +198,7 @@ final class ElectionCounter {
 
     private ElectionCount count(long untilNanos, Optional<String> objection) {
         return new ElectionCount(
-                crashNanos.isPresent(),
+                leadersAtCrash,
                 crashNanos.orElse(0),
                 untilNanos,
                 live.size(),

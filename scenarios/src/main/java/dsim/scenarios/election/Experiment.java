@@ -49,9 +49,9 @@ record Experiment(Scenario scenario, Electors electors, boolean crashesLeader, i
             throw noMessages(electors, uncounted);
         }
         ElectionCount count = counter.result(run);
-        boolean hasMissedLeader = !count.hasLeaderCrashed() && aimsAtLeader(scenario);
-        return hasMissedLeader
-                ? new Experiment(scenario, electors, true, count.live() - 1)
+        // A crash of the role is meant to hit one node, even if it has hit none or several in this run.
+        return aimsAtLeader(scenario)
+                ? new Experiment(scenario, electors, true, count.live() + count.leadersAtCrash() - 1)
                 : new Experiment(scenario, electors, count.hasLeaderCrashed(), count.live());
     }
 

@@ -11,10 +11,10 @@ import java.util.Optional;
 /**
  * One run of the study.
  *
- * @param count empty if the leader should have crashed, but no crash has hit a leader
+ * @param hasMissedLeader whether the leader should have crashed, but no crash has hit a leader
  * @param failure the first failed check of the scenario, with its explanation
  */
-record Trial(Setup setup, long seed, Optional<ElectionCount> count, Optional<String> failure) {
+record Trial(Setup setup, long seed, ElectionCount observed, boolean hasMissedLeader, Optional<String> failure) {
 
     /**
      * The scenario for one row of the report.
@@ -42,8 +42,18 @@ record Trial(Setup setup, long seed, Optional<ElectionCount> count, Optional<Str
                 .map(verdict -> verdict.name() + ": " + verdict.explanation());
     }
 
+    /** Whether the faults have left another number of live nodes than the study wanted. */
+    boolean hasOtherSize() {
+        return !hasMissedLeader && observed.live() != setup.size();
+    }
+
+    /** The count; empty if the run did not hold the election that the study asks about. */
+    Optional<ElectionCount> count() {
+        return hasMissedLeader || hasOtherSize() ? Optional.empty() : Optional.of(observed);
+    }
+
     Optional<ElectionCount.Agreement> agreement() {
-        return count.flatMap(ElectionCount::agreement);
+        return count().flatMap(ElectionCount::agreement);
     }
 
     boolean hasAgreed() {
@@ -51,6 +61,6 @@ record Trial(Setup setup, long seed, Optional<ElectionCount> count, Optional<Str
     }
 
     Optional<String> objection() {
-        return count.flatMap(ElectionCount::objection);
+        return count().flatMap(ElectionCount::objection);
     }
 }

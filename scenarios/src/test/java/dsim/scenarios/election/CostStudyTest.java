@@ -65,11 +65,12 @@ class CostStudyTest {
         assertEquals(List.of(3, 3, 3), column(report, "agreed"));
     }
 
-    /** The last of 46 nodes starts at 9 s, after the time at which the file crashes the leader. */
+    /** The last of 43 nodes starts at 8.4 s, after the time at which the file crashes the leader. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 45})
+    @ValueSource(ints = {3, 42})
     void keepsTheGcdBullyBetweenItsBestAndWorstCase(int m) {
-        JsonNode runs = study("gcd-leader-crash --seeds 1..2 --sizes " + m).get("runs");
+        JsonNode runs = study("gcd-leader-crash --set network.codec= --seeds 1..2 --sizes " + m)
+                .get("runs");
 
         assertEquals(2, runs.size());
         for (JsonNode run : runs) {
@@ -156,6 +157,14 @@ class CostStudyTest {
     })
     void refusesWhatItCannotMeasure(String arguments, String hint) {
         measure(arguments).assertSays(ExitCode.USAGE, hint);
+    }
+
+    /** With this rule, every node seems to lead, so the crash leaves only the latecomer. */
+    @Test
+    void countsNothingIfTheCrashHitsSeveralLeaders() throws IOException {
+        writeLab(LAB.replace("leader: $1", "leader: self"));
+
+        assertTrue(study("lab.yaml --sizes 3 --seeds 1").at("/sizes/0/messages").isNull());
     }
 
     private void writeLab(String scenario) throws IOException {
