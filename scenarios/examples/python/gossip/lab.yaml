@@ -11,4 +11,4 @@ nodes:
       - {line: 'Dead neighbour (\S+)', unlink: $1}
 expect:
   - {at: end, metric: overlay.components, max: 1, says: "All running peers are connected."}
-measure: [overlay.alpha, messages.sent, overlay.edges]
+measure: [overlay.alpha.quoted, messages.sent, overlay.edges]

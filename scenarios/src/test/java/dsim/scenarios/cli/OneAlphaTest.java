@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -131,6 +132,22 @@ class OneAlphaTest {
 
         assertEquals(4, overlay.get("peers").asInt());
         assertFalse(overlay.hasNonNull("alpha"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"preferential, 60", "preferential, 8", "uniform, 20", "top-half, 15"})
+    void printsAndStoresTheQuotedAlphaOfARun(String rule, int peers) throws IOException {
+        String terminal = run(
+                "run gossip-lab --messages 1 --brief --out saved --html a.html --attach " + rule + " --nodes " + peers);
+        String page = Files.readString(directory.resolve("a.html"));
+        JsonNode stored = new ObjectMapper().readTree(directory.resolve("a.json"));
+
+        double quoted = json("measure alpha saved --bootstrap 0")
+                .at("/overlays/0/alphaQuoted")
+                .asDouble();
+
+        assertEquals(quoted, stored.at("/metrics/overlay.alpha/quoted").asDouble(), 1e-4);
+        assertEquals(Set.of(Numbers.fixed(quoted, 2)), found("α\\h=\\h(\\d+\\.\\d\\d)", terminal + page));
     }
 
     @Test

@@ -10,11 +10,9 @@ import dsim.random.Seed;
 import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
-import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import dsim.reports.wording.PValue;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +26,7 @@ public final class GossipAnswer {
     private static final int PEERS_FOR_ALPHA = 50;
 
     /** The default of {@code measure powerlaw}, so that both give a user's overlay the same p-value. */
-    static final int SAMPLES = 1000;
+    private static final int SAMPLES = 1000;
 
     /** Enough for one digit of the p-value. More samples would take longer than a run of dsim's own peers. */
     private static final int FEW_SAMPLES = 100;
@@ -59,13 +57,10 @@ public final class GossipAnswer {
             return Answer.of();
         }
         Measurement degrees = overlay.degreeDistribution();
-        Measurement fit = overlay.alpha();
-        boolean isLarge = fit.samples() >= PEERS_FOR_ALPHA;
+
+        boolean isLarge = degrees.samples() >= PEERS_FOR_ALPHA;
         Answer shape = Answer.of(
-                size(edges),
-                degrees(each(degrees)),
-                degrees.samples() > 1 ? exponent(fit) : "",
-                isLarge ? quickTest(degrees) : "");
+                size(edges), degrees(overlay.degrees()), degrees.samples() > 1 ? quickExponent(overlay.tally()) : "");
         return Answer.in(List.of(
                 Emphasis.PROBLEM.of(gaps(degrees, overlay.components())),
                 hasMessages && !isLarge ? shape.showing(Emphasis.DETAIL.on(shape.sentences())) : shape));
@@ -73,7 +68,7 @@ public final class GossipAnswer {
 
     /** The degrees of some peers with their α, for a live run that sees only a part of the overlay. */
     public static Answer ofDegrees(int[] degrees) {
-        return Answer.of(degrees(degrees), exponent(OverlayGraph.usualFit(Tally.of(degrees))));
+        return Answer.of(degrees(degrees), quickExponent(Tally.of(degrees)));
     }
 
     /** Says how many of the received copies were new, and how many the peers' message lists have recognized. */
@@ -94,14 +89,6 @@ public final class GossipAnswer {
                 ? "Its degrees are " + Joiner.on(", ").join(falling) + "."
                 : "Its degrees range from " + Numbers.grouped(falling.get(falling.size() - 1)) + " to "
                         + Numbers.grouped(falling.get(0)) + ".";
-    }
-
-    /** The degree of each peer, from the number of peers by degree. */
-    private static int[] each(Measurement degrees) {
-        return degrees.parts().entrySet().stream()
-                .flatMap(peers -> Collections.nCopies(peers.getValue().intValue(), peers.getKey()).stream())
-                .mapToInt(Integer::parseInt)
-                .toArray();
     }
 
     /** The cost of the messages and the time of detection. The messages of the lab's dialects do not count their hops. */
@@ -133,17 +120,6 @@ public final class GossipAnswer {
                 + Numbers.counted(edges.samples(), "peer") + ".";
     }
 
-    static String exponent(Measurement fit) {
-        if (fit.value().isEmpty()) {
-            return "There is no α, because a fit needs linked peers with different degrees.";
-        }
-        return "The usual fit of its degrees gives α\u00a0=\u00a0"
-                + Numbers.fixed(fit.value().getAsDouble(), 2)
-                + (fit.samples() < PEERS_FOR_ALPHA
-                        ? ", which is unreliable with fewer than " + PEERS_FOR_ALPHA + " peers."
-                        : ", which alone does not show that they follow a power law.");
-    }
-
     /** Says that peers have no link, or that the linked peers are not all connected. Empty for a connected overlay. */
     static String gaps(Measurement degrees, Measurement components) {
         long parts = (long) components.value().orElse(0);
@@ -163,35 +139,41 @@ public final class GossipAnswer {
                 + ".";
     }
 
-    /** Like {@link #test}, but draws all {@link #SAMPLES} only if they could change the verdict. */
-    static String quickTest(Measurement degrees) {
-        return test(degrees, FEW_SAMPLES, SAMPLES);
+    /** Like {@link #exponent(Tally)}, but draws all {@link #SAMPLES} only if they could change the verdict. */
+    static String quickExponent(Tally degrees) {
+        return exponent(degrees, FEW_SAMPLES);
     }
 
-    /** The discrete fit with its p-value, from the number of peers by degree. Empty if the degrees allow no fit. */
-    static String test(Measurement degrees, int samples) {
-        return test(degrees, samples, samples);
+    /** States the α of the {@link QuotedFit}, and whether the degrees follow a power law. */
+    static String exponent(Tally degrees) {
+        return exponent(degrees, SAMPLES);
     }
 
-    private static String test(Measurement degrees, int samples, int samplesIfClose) {
-        Tally tally = Tally.of(each(degrees));
-        if (tally.distinct() - tally.indexOf(1) < 2) {
-            return "";
+    private static String exponent(Tally degrees, int samples) {
+        return QuotedFit.of(degrees)
+                .map(fit -> "The " + QuotedFit.nameOf(fit) + " of its degrees gives α\u00a0=\u00a0"
+                        + Numbers.fixed(fit.alpha(), 2) + meaning(degrees, fit, samples))
+                .orElse("There is no α, because a fit needs linked peers with different degrees.");
+    }
+
+    private static String meaning(Tally tally, PowerLawFit fit, int samples) {
+        if (tally.n() < PEERS_FOR_ALPHA) {
+            return ", which is unreliable with fewer than " + PEERS_FOR_ALPHA + " peers.";
+        } else if (QuotedFit.isEven(tally)) {
+            return ", but the degrees are evenly spread, so they follow no power law.";
+        } else if (fit.tail() < PowerLawStudy.TAIL_MIN) {
+            return ", but it covers only " + Numbers.counted(fit.tail(), "peer") + ", too few to show a power law.";
         }
-        PowerLawFit fit = PowerLawFit.of(Scale.DISCRETE, tally);
         Bootstrap test = Bootstrap.of(tally, fit, samples, Seed.of(1));
-        if (samplesIfClose > samples && fit.tail() >= PowerLawStudy.TAIL_MIN && test.p() > 0 && test.p() < CLEAR_P) {
-            test = Bootstrap.of(tally, fit, samplesIfClose, Seed.of(1));
+        if (samples < SAMPLES && test.p() > 0 && test.p() < CLEAR_P) {
+            test = Bootstrap.of(tally, fit, SAMPLES, Seed.of(1));
         }
         String meaning = switch (PowerLawStudy.of(tally, fit, Optional.of(test)).finding()) {
-            case NOT_ENOUGH_DATA ->
-                ", but it covers only " + Numbers.counted(fit.tail(), "peer") + ", too few to show a power law.";
             case REJECTED -> ", so the test rejects a power law.";
             case UNDECIDED -> ", but another law explains the tail at least as well as a power law.";
             case POWER_LAW -> ", and the tail passes the test for a power law.";
-            case UNTESTED -> throw new AssertionError("the fit was tested");
+            case UNTESTED, NOT_ENOUGH_DATA -> throw new AssertionError("a long tail was tested");
         };
-        return "The discrete fit gives α\u00a0=\u00a0" + Numbers.fixed(fit.alpha(), 2) + " with "
-                + PValue.text(test.p(), test.samples()).replace(' ', '\u00a0') + meaning;
+        return " with " + PValue.text(test.p(), test.samples()).replace(' ', '\u00a0') + meaning;
     }
 }

@@ -44,7 +44,7 @@ public abstract class OverlayGraph implements TraceSink {
                 overlay.metric(
                         "overlay.alpha",
                         COUNT,
-                        "exponent of the degrees at the end by the usual fit; no evidence of a power law",
+                        "exponent of the degrees at the end by the usual fit; the part 'quoted' is the α that the answer prints",
                         OverlayGraph::alpha),
                 overlay.metric(
                         "overlay.components",
@@ -78,21 +78,22 @@ public abstract class OverlayGraph implements TraceSink {
 
     /** The exponent by the usual fit; none if all degrees are equal. */
     Measurement alpha() {
-        return usualFit(tally());
-    }
-
-    static Measurement usualFit(Tally tally) {
+        Tally tally = tally();
         return PowerLawFit.usual(Scale.CONTINUOUS, tally)
                 .map(fit -> Measurement.of(
                         tally.n(),
                         fit.alpha(),
                         ImmutableMap.of(
-                                "x-min", fit.xMin(),
-                                "tail", (double) fit.tail(),
+                                "quoted",
+                                QuotedFit.of(tally).orElseThrow().alpha(),
+                                "x-min",
+                                fit.xMin(),
+                                "tail",
+                                (double) fit.tail(),
                                 "discrete",
-                                        PowerLawFit.usual(Scale.DISCRETE, tally)
-                                                .orElseThrow()
-                                                .alpha())))
+                                PowerLawFit.usual(Scale.DISCRETE, tally)
+                                        .orElseThrow()
+                                        .alpha())))
                 .orElse(Measurement.NONE);
     }
 
@@ -149,10 +150,7 @@ public abstract class OverlayGraph implements TraceSink {
     public Answer answer() {
         Measurement degrees = degreeDistribution();
         return Answer.of(
-                GossipAnswer.gaps(degrees, components()),
-                GossipAnswer.size(edges()),
-                GossipAnswer.exponent(alpha()),
-                GossipAnswer.test(degrees, GossipAnswer.SAMPLES));
+                GossipAnswer.gaps(degrees, components()), GossipAnswer.size(edges()), GossipAnswer.exponent(tally()));
     }
 
     /** The drawing of the overlay, and the chart of its degrees if it has links. */
@@ -176,12 +174,12 @@ public abstract class OverlayGraph implements TraceSink {
                         Axis.log("degree k"),
                         Axis.log("share of peers ≥ k"))
                 .with(Series.points("overlay.degrees", degrees, shares));
-        PowerLawFit.usual(Scale.CONTINUOUS, tally).ifPresent(fit -> {
+        QuotedFit.of(tally).ifPresent(fit -> {
             double[] ends = {fit.xMin(), degrees[degrees.length - 1]};
             double[] fitted = Arrays.stream(ends)
                     .map(k -> fit.law().survival(k) * fit.tail() / fit.n())
                     .toArray();
-            chart.with(Series.line("usual fit, α = " + Numbers.fixed(fit.alpha(), 2), ends, fitted))
+            chart.with(Series.line(QuotedFit.nameOf(fit) + ", α = " + Numbers.fixed(fit.alpha(), 2), ends, fitted))
                     .caption("The fit covers the " + Numbers.counted(fit.tail(), "peer") + " with degree "
                             + Numbers.exact(fit.xMin())
                             + " or more. Any degrees have such a fit: 'measure powerlaw' tests"

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ObjectArrays;
+import dsim.algorithms.gossip.metrics.QuotedFit;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Column;
 import dsim.document.Document;
@@ -225,7 +226,7 @@ record AlphaReport(ImmutableList<DegreeFit> fits) {
                                 + " gives a power law for large degrees only, so large samples reject it from a small"
                                 + " x_min up.",
                         "Quote the median α with its spread, within which half of the overlays lie. There is none for fewer than "
-                                + MedianAlpha.PEERS_MIN
+                                + QuotedFit.PEERS_MIN
                                 + " peers, or for degrees without a tail. Do not quote the pooled α of small overlays: it changes with the number of seeds.",
                         "The usual fit treats degrees as continuous, so its α may be too high or too low; it is shown for comparison with programs that use it.",
                         "An exponent between 2 and 3 proves nothing: a fit to all degrees gives one for uniform"

@@ -1,5 +1,6 @@
 package dsim.algorithms.gossip.study;
 
+import dsim.algorithms.gossip.metrics.QuotedFit;
 import dsim.document.Numbers;
 import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;
@@ -22,15 +23,13 @@ import java.util.stream.IntStream;
  * @param study the fit of the median overlay, with its test unless its tail is too short
  */
 record MedianAlpha(double median, Optional<Double> spread, Tally degrees, PowerLawStudy study) {
-    /** A smaller overlay has only a handful of possible degrees, so its α hardly depends on the rule. */
-    static final int PEERS_MIN = 10;
 
     private record Fitted(Tally degrees, double alpha) {}
 
     /** Fits each overlay, and tests the median overlay. Empty if the overlays are too small, or if most of them allow no fit. */
     static Optional<MedianAlpha> of(List<Tally> overlays, Function<Tally, PowerLawStudy> test) {
         List<Fitted> rising = overlays.stream()
-                .filter(degrees -> degrees.n() >= PEERS_MIN && OverlayFits.isFitted(degrees))
+                .filter(QuotedFit::allowsDiscreteFit)
                 .map(degrees -> new Fitted(
                         degrees, PowerLawFit.of(Scale.DISCRETE, degrees).alpha()))
                 .sorted(Comparator.comparingDouble(Fitted::alpha))

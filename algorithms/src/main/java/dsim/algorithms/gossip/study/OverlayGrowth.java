@@ -58,9 +58,10 @@ record OverlayGrowth(Attachment rule, int n) {
 
     /** Whether the number of links, and so the time of the rule alone, grows with the square of the number of peers. */
     static boolean isQuadratic(Attachment.Rule rule) {
-        return rule == Attachment.Rule.TOP_HALF
-                || rule == Attachment.Rule.TOP_HALF_EXCLUSIVE
-                || rule == Attachment.Rule.EVERYBODY;
+        return switch (rule) {
+            case TOP_HALF, TOP_HALF_EXCLUSIVE, EVERYBODY -> true;
+            case UNIFORM, PREFERENTIAL, CAPPED_RANDOM -> false;
+        };
     }
 
     /** Keeps the degrees in falling order. It makes no difference to them which of two peers with equal degrees gets a link. */

@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.algorithms.gossip.lab.LabPeer;
+import dsim.algorithms.gossip.metrics.QuotedFit;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.algorithms.gossip.protocol.PeerConfig;
 import dsim.document.Answer;
@@ -25,8 +26,6 @@ import java.util.stream.Stream;
 
 /** {@code measure alpha RUN|FILE}: the α of the user's own overlay, in the form of the study's answer. */
 final class OwnOverlay {
-    /** Under a power law, most peers share a few low degrees. With this many different degrees per peer, hardly any do. */
-    private static final double EVEN_SHARE = 2 / 3.0;
 
     private static final FitColumns<QuotedAlpha> COLUMNS = new FitColumns<>(row -> row);
 
@@ -57,9 +56,7 @@ final class OwnOverlay {
     }
 
     private static QuotedAlpha quoted(Graphs graphs, PowerLawStudy.Plan plan, boolean isTextOnly) {
-        boolean isEven = graphs.degrees().stream()
-                .allMatch(degrees ->
-                        degrees.n() >= MedianAlpha.PEERS_MIN && degrees.distinct() > EVEN_SHARE * degrees.n());
+        boolean isEven = graphs.degrees().stream().allMatch(QuotedFit::isEven);
         OverlayFits fits = OverlayFits.of(
                 graphs.degrees(), isEven ? OverlayFits.Shape.EVEN : OverlayFits.Shape.OPEN, plan, isTextOnly);
         return new QuotedAlpha(graphs.name(), fits, fits.alpha().isEmpty(), theory(graphs.configs()));

@@ -16,12 +16,19 @@ import java.util.stream.IntStream;
 final class RandomGrowth {
 
     private final Attachment rule;
+    private final boolean isByDegree;
     private final Rng rng;
     private final int[] degrees;
     private final WeightTree weights;
 
     RandomGrowth(Attachment rule, int n, Rng rng) {
         this.rule = rule;
+        this.isByDegree = switch (rule.attach()) {
+            case PREFERENTIAL -> true;
+            case UNIFORM, CAPPED_RANDOM -> false;
+            case TOP_HALF, TOP_HALF_EXCLUSIVE, EVERYBODY ->
+                throw new IllegalArgumentException("the rule draws no peers at random: " + rule.attach());
+        };
         this.rng = rng;
         this.degrees = new int[n];
         this.weights = new WeightTree(n);
@@ -31,9 +38,7 @@ final class RandomGrowth {
     ImmutableIntArray degrees() {
         for (int newcomer = 0; newcomer < degrees.length; newcomer++) {
             int count = rule.wanted(newcomer);
-            int[] chosen = rule.attach() == Attachment.Rule.PREFERENTIAL
-                    ? byWeight(count, newcomer)
-                    : evenly((int) Math.min(count, weights.total()));
+            int[] chosen = isByDegree ? byWeight(count, newcomer) : evenly((int) Math.min(count, weights.total()));
             for (int peer : chosen) {
                 link(peer, 1);
             }
@@ -44,7 +49,7 @@ final class RandomGrowth {
 
     private void link(int peer, int links) {
         degrees[peer] += links;
-        if (rule.attach() == Attachment.Rule.PREFERENTIAL) {
+        if (isByDegree) {
             weights.set(peer, Math.max(0, degrees[peer] + rule.attractiveness()));
         } else {
             weights.set(peer, rule.hasRoom(degrees[peer]) ? 1 : 0);

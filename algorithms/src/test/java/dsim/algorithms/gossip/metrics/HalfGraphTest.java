@@ -6,12 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.gossip.protocol.Attachment.Rule;
-import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.random.Seed;
-import dsim.reports.stats.Bootstrap;
-import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
-import dsim.reports.wording.PValue;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -31,16 +30,15 @@ class HalfGraphTest {
     }
 
     @Test
-    void getsThePValueOfTheFullStudyDespiteManyDifferentDegrees() {
+    void getsTheUsualFitBecauseItHasNoTail() {
         Tally degrees = Tally.of(
                 IntStream.concat(IntStream.range(1, 200), IntStream.of(100)).toArray());
-        Bootstrap test = PowerLawStudy.of(degrees, PowerLawStudy.Plan.discrete(100, Seed.of(1)))
-                .bootstrap()
-                .orElseThrow();
+        double usual =
+                PowerLawFit.usual(Scale.CONTINUOUS, degrees).orElseThrow().alpha();
 
-        String answer = GossipAnswer.test(Measurement.of(200, 200, ImmutableMap.copyOf(antiregular(200))), 100);
+        String answer = GossipAnswer.exponent(degrees);
 
-        assertTrue(answer.replace('\u00a0', ' ').contains(PValue.text(test.p(), test.samples())), answer);
+        assertTrue(answer.contains(Numbers.fixed(usual, 2)) && answer.contains("no power law"), answer);
     }
 
     @ParameterizedTest

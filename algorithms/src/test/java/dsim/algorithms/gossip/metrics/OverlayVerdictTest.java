@@ -2,14 +2,11 @@ package dsim.algorithms.gossip.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.common.collect.ImmutableMap;
-import dsim.check.Measurement;
 import dsim.random.Seed;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Tally;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +24,7 @@ class OverlayVerdictTest {
             Finding expected = PowerLawStudy.of(Tally.of(degrees), PowerLawStudy.Plan.discrete(1000, Seed.of(1)))
                     .finding();
 
-            String answer = GossipAnswer.quickTest(Measurement.of(
-                    100,
-                    100,
-                    IntStream.of(degrees)
-                            .boxed()
-                            .collect(ImmutableMap.toImmutableMap(String::valueOf, degree -> 1.0, Double::sum))));
+            String answer = GossipAnswer.quickExponent(Tally.of(degrees));
 
             assertEquals(expected == Finding.REJECTED, answer.contains("rejects"), answer);
             assertEquals(expected == Finding.POWER_LAW, answer.contains("passes"), answer);

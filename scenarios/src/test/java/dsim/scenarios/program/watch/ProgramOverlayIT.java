@@ -150,14 +150,15 @@ class ProgramOverlayIT {
     }
 
     @Test
-    void quotesThePValueOfTheExportedOverlay() throws IOException {
-        peers(8, "print('add', n // 3 + 1)", "", "");
+    void quotesTheAlphaOfTheExportedOverlay() throws IOException {
+        peers(11, "print('add', n // 3 + 1)", "", "");
         lab.dsim("export s.yaml --format overlay --out o.graphml");
 
         JsonNode study = JsonMapper.shared()
-                .readTree(lab.dsim("measure powerlaw o.graphml --json").out());
+                .readTree(lab.dsim("measure powerlaw o.graphml --bootstrap 0 --json")
+                        .out());
 
         String answer = run("s.yaml").get("answer").toString();
-        assertTrue(answer.contains("p = " + Numbers.fixed(study.get("p").asDouble(), 2)), answer + study.get("p"));
+        assertTrue(answer.contains(Numbers.fixed(study.get("alpha").asDouble(), 2)), answer + study.get("alpha"));
     }
 }
