@@ -8,7 +8,7 @@ import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.ArbitrageObservation.LongCyclesGivenUp;
 import dsim.algorithms.arbitrage.ArbitrageObservation.QuotesReceived;
-import dsim.document.Answer;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -60,7 +60,7 @@ final class Caveats implements TraceSink {
                 .max()
                 .orElse(0);
         return ImmutableList.of(
-                Answer.of(
+                Emphasis.PROBLEM.of(
                         rounding(routes, mayBeRounding),
                         isLimited
                                 ? "At its limit of " + QuoteBoard.CYCLES_MAX

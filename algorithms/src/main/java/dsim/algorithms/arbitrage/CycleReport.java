@@ -15,6 +15,7 @@ import dsim.algorithms.pricefeed.FeedMessage.Quotes;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -128,7 +129,7 @@ final class CycleReport implements ReportObserver {
         if (ranked.size() > 1) {
             sections.add(gains);
         }
-        clock.text().ifPresent(warning -> sections.add(Answer.of(warning + ".")));
+        clock.text().ifPresent(warning -> sections.add(Emphasis.PROBLEM.of(warning + ".")));
         return sections.build();
     }
 

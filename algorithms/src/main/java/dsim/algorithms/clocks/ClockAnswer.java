@@ -24,6 +24,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -48,6 +49,10 @@ final class ClockAnswer implements ReportObserver {
     private final BerkeleyWorking round = new BerkeleyWorking();
     private final boolean hasHandshakes;
     private boolean hasMaster;
+    private boolean hasFault;
+
+    /** When each client has made its last estimate. */
+    private final Map<Address, Long> lastEstimateNanos = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
     /** The largest skew leaves out a restarted clock until its next correction, so it then says too little. */
     private boolean hasRestart;
@@ -82,7 +87,11 @@ final class ClockAnswer implements ReportObserver {
         round.on(event);
         if (clients.contains(event.node())) {
             estimates.on(event);
+            if (event.subject() instanceof ClockObservation.Estimated) {
+                lastEstimateNanos.put(event.node(), event.timeNanos());
+            }
         }
+        hasFault |= event.kind() == TraceEvent.Kind.FAULT || event.kind() == TraceEvent.Kind.CRASH;
         if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             hasRestart |= first.containsKey(event.node()) && !last.containsKey(event.node());
@@ -133,6 +142,7 @@ final class ClockAnswer implements ReportObserver {
                         round.averageInWords(),
                         round.attendanceInWords(),
                         isTrueTimeKnown() ? setBack() : "",
+                        hasFault ? estimatesInWords() : "",
                         isTrueTimeKnown() && estimates.hasLaterCorrections()
                                 ? "T belongs to a clock's first correction, and the final error to its last."
                                 : ""),
@@ -162,9 +172,8 @@ final class ClockAnswer implements ReportObserver {
             return "At the end, " + String.join(", and ", ofClients) + ".";
         }
         long largest = Math.max(offsets.getMax(), -offsets.getMin());
-        return last.size() < 2
-                ? ""
-                : "At the end, the " + clocksLeft + " are up to " + ClockText.span(largest) + " off the true time.";
+        String off = largest == 0 ? " show" : " are up to " + ClockText.span(largest) + " off";
+        return last.size() < 2 ? "" : "At the end, the " + clocksLeft + off + " the true time.";
     }
 
     /** Says so if the lab's protocol has set the clocks back noticeably, although averaging keeps their average. */
@@ -178,6 +187,17 @@ final class ClockAnswer implements ReportObserver {
                 ? "The average has fallen back by " + Numbers.seconds(lostMillis / 1e3)
                         + " since the start; this protocol ignores how long a message travels."
                 : "";
+    }
+
+    /** Lets the reader see whether the last exchanges of a few clients came before or after a fault. */
+    private String estimatesInWords() {
+        if (lastEstimateNanos.isEmpty() || clients.size() > CLIENTS_NAMED) {
+            return "";
+        }
+        return lastEstimateNanos.entrySet().stream()
+                .map(client ->
+                        client.getKey().host() + " at " + Numbers.grouped(client.getValue() / 1e9, 3) + "\u00a0s")
+                .collect(Collectors.joining(", and ", "The last usable answer reaches ", "."));
     }
 
     private static String error(long offsetNanos) {

@@ -268,16 +268,18 @@ public final class RunReport {
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));
     }
 
-    /** A check about the final state may fail only because the user has ended the run early. */
+    /** A check may fail at the end, or stay untested, only because the user has ended the run early. */
     private Answer chosenEnd() {
         boolean isCut = edits.flatMap(Changes.in(overrides)::until).isPresent();
+        boolean isUntested =
+                result.outcome() == Status.VACUOUS && result.verdicts().stream().anyMatch(Verdict::isVacuous);
         boolean failsAtEnd = FailureStory.firstFailure(result)
                 .filter(failure -> failure.atNanos() >= result.virtualNanos())
                 .isPresent();
         return Answer.of(
-                isCut && failsAtEnd
-                        ? "The check judges the state at " + time(result.virtualNanos())
-                                + ", where --until ends the run, whether or not the nodes have finished."
+                isCut && (failsAtEnd || isUntested)
+                        ? "--until ends the run at " + time(result.virtualNanos())
+                                + ", whether or not the nodes have finished."
                         : "");
     }
 

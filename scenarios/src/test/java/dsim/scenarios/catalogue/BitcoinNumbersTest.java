@@ -34,7 +34,8 @@ class BitcoinNumbersTest {
         String newHeader = oldHeader.substring(0, 72) + reversed(newId) + oldHeader.substring(136);
 
         assertEquals(625_000_000, change.get("value").asLong());
-        assertTrue(numbersIn(run.sentence("BTC")).endsWith("6.25 6.25 0 0"), run.sentence("BTC"));
+        assertTrue(numbersIn(run.sentence("only transaction")).endsWith("6.25"));
+        assertEquals("6.25 0 0", numbersIn(run.sentence("moves")));
         assertEquals(reversed(oldId), oldHeader.substring(72, 136));
         Map.of(
                         "old-txid",

@@ -135,7 +135,8 @@ class GossipLabNumbersTest {
         """, "nodes." + address)
                 .hasVerdict("pass")
                 .has("/metrics/gossip.false-deaths/true", 3)
-                .prints(
+                .printsWith(
+                        "--details",
                         "72 duplicates among the 96 copies",
                         "3 links between 3 peers",
                         "seed1 removes it",

@@ -118,7 +118,7 @@ class FailureStoryIT {
                 "stop: {at: 9s}\nnodes: {a: {python: a.py done}, b: {python: b.py}}\n"
                         + "expect: [{finally: {prints: done}}]\nfaults: [" + faults + "]");
 
-        lab.dsim("run s.yaml --brief").assertSays(1, "0.500 a crashes", "6 other faults");
+        lab.dsim("run s.yaml --brief").assertSays(1, "0.500 a crashes", "8.000 b pauses");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dsim.algorithms.pricefeed.Pair;
 import dsim.algorithms.pricefeed.Ticker;
 import dsim.document.Answer;
 import dsim.document.Column;
+import dsim.document.Emphasis;
 import dsim.document.Facts;
 import dsim.document.Numbers;
 import dsim.document.Section;
@@ -132,7 +133,7 @@ public final class Reception implements TraceSink {
         List<String> missing = config.missingIn(priced);
         return ImmutableList.of(
                 priced.isEmpty()
-                        ? Answer.of(adviceOnSilence())
+                        ? Emphasis.PROBLEM.of(adviceOnSilence())
                         : Answer.of(
                                 gapsInWords(listed),
                                 followed > priced.size()

@@ -89,7 +89,7 @@ final class GossipChecks {
             }
             return deliveries
                     .waitingFor(message)
-                    .map(peer -> ", but not " + peer.host())
+                    .map(peer -> message.reached == 0 ? "" : ", but not " + peer.host())
                     .orElse("");
         }
 

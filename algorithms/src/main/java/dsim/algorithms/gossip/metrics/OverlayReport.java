@@ -58,8 +58,7 @@ record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) 
                                 + ", because no neighbour is left to notice it.",
                 watched.isEmpty()
                         ? ""
-                        : "The run ends before a neighbour has detected the crash of " + DeathReports.listed(watched)
-                                + ".");
+                        : "By the end, no neighbour has detected the crash of " + DeathReports.listed(watched) + ".");
     }
 
     private static Chart coverage(Measurement curve) {
