@@ -32,7 +32,7 @@ final class ElectionArgument {
             arity = "0..1",
             paramLabel = "SCENARIO",
             description =
-                    "Measures your own election: a scenario, its file, or a saved run. The default sizes are then 4,8,16, and the seeds 1..20, or 1..5 for programs.")
+                    "Measures your own election: a scenario, its file, or a saved run. The default sizes are then 4,8,16, and the seeds 1..10, or 1..5 for programs.")
     private Optional<String> name = Optional.empty();
 
     @Mixin

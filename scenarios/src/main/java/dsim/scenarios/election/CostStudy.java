@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 /** Runs a user's election for each size, loss and seed. */
 public final class CostStudy {
     private static final ImmutableList<Integer> SIZES = ImmutableList.of(4, 8, 16);
-    private static final Range<Long> SEEDS_OF_ACTORS = new Range<>(1L, 20L);
+    private static final Range<Long> SEEDS_OF_ACTORS = new Range<>(1L, 10L);
     private static final Range<Long> SEEDS_OF_PROGRAMS = new Range<>(1L, 5L);
 
     /** Runs a scenario with some listeners. It throws a {@code CancellationException} after Ctrl-C. */
