@@ -97,20 +97,24 @@ public final class NamedFiles {
                 && (!text.contains(",") || exists(path(text, value.place().origin(), files), files));
     }
 
-    /** Replaces each file of latencies in a written scenario by the values at the same place of the resolved scenario. */
-    public static void copyLatencies(Tree resolved, Tree written) {
+    /** Gives each file of latencies in a written scenario its values from the resolved scenario. The file's path stays as a note. */
+    public static void copyLatencies(Tree resolved, Tree written, ResourceLoader files) {
         if (resolved instanceof Tree.Listing from && written instanceof Tree.Listing to) {
             for (int i = 0; i < Math.min(from.items().size(), to.items().size()); i++) {
-                copyLatencies(from.items().get(i), to.items().get(i));
+                copyLatencies(from.items().get(i), to.items().get(i), files);
             }
         } else if (resolved instanceof Tree.Mapping from && written instanceof Tree.Mapping to) {
             if (to.text("dist").equals(Optional.of("empirical"))) {
-                to.entries().clear();
-                to.entries().putAll(from.copy().entries());
+                SourceRange place = to.valuePlace("file");
+                to.text("file")
+                        .ifPresent(file -> to.put(
+                                "read-from", place, new Tree.Leaf(place, path(file, place.origin(), files), true)));
+                to.remove("file");
+                to.putAll(from.copy());
             } else {
                 to.entries()
                         .forEach((key, entry) ->
-                                from.value(key).ifPresent(value -> copyLatencies(value, entry.value())));
+                                from.value(key).ifPresent(value -> copyLatencies(value, entry.value(), files)));
             }
         }
     }

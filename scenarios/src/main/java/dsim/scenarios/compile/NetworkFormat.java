@@ -25,7 +25,6 @@ import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import dsim.scenarios.schema.VariantType;
-import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.Encoding;
@@ -55,6 +54,10 @@ final class NetworkFormat {
             Parameter.of("values", ValueTypes.maybe(ValueTypes.list(TIME)), "measured latencies");
     private static final Parameter<Optional<String>> FILE =
             Parameter.of("file", ValueTypes.maybe(ValueTypes.TEXT), "file with a measured latency in each line");
+    private static final Parameter<Optional<String>> READ_FROM = Parameter.of(
+            "read-from",
+            ValueTypes.maybe(ValueTypes.TEXT),
+            "the file from which dsim has copied 'values'; it is read again only if --set chooses a column");
     private static final Parameter<Optional<String>> COLUMN = Parameter.of(
             "column",
             ValueTypes.maybe(ValueTypes.TEXT),
@@ -79,7 +82,7 @@ final class NetworkFormat {
                             "empirical",
                             RecordType.checked(
                                     "a latency",
-                                    Parameters.of(dist("empirical"), MEASURED, FILE, COLUMN),
+                                    Parameters.of(dist("empirical"), MEASURED, FILE, COLUMN, READ_FROM),
                                     NetworkFormat::empirical))));
 
     /** Latency: a range means the uniform distribution; other distributions have names. */
@@ -283,34 +286,31 @@ final class NetworkFormat {
     }
 
     private static Optional<Latency> empirical(Values given, Tree.Mapping mapping, Scope scope) {
-        Optional<String> file = given.get(FILE);
-        Optional<ImmutableList<Duration>> measured =
-                overridesValues(FILE, mapping) ? Optional.empty() : given.get(MEASURED);
-        if (file.isEmpty() && overridesValues(COLUMN, mapping)) {
-            return scope.refuse(
-                    mapping.keyPlace(COLUMN.name()),
-                    "this latency lists its values: to read another column, also set 'file'");
+        Optional<String> copiedFile = given.get(READ_FROM);
+        boolean setsColumn = mapping.valuePlace(COLUMN.name()).origin()
+                != mapping.valuePlace(READ_FROM.name()).origin();
+        Optional<String> file = given.get(FILE).or(() -> copiedFile.filter(any -> setsColumn));
+        Optional<ImmutableList<Duration>> measured = given.get(MEASURED);
+        if (copiedFile.isPresent() && file.isPresent()) {
+            measured = Optional.empty();
         }
         if (measured.isPresent() == file.isPresent()) {
             return scope.refuse(mapping.place(), "an empirical latency needs either 'values' or 'file'");
         }
-        if (measured.isEmpty()) {
-            SourceRange place = mapping.valuePlace(FILE.name());
-            measured = measured(file.orElseThrow(), given.get(COLUMN), place, scope);
+        SourceRange place = mapping.valuePlace(given.get(FILE).isPresent() ? FILE.name() : READ_FROM.name());
+        if (file.isPresent()) {
+            measured = measured(file.get(), given.get(COLUMN), place, scope);
+        }
+        if (file.isPresent() || copiedFile.isPresent()) {
             measured.ifPresent(values -> include(values, place, mapping));
         }
         return measured.map(Latency::empirical);
     }
 
-    /** Whether the command line sets a key of a latency whose values are listed in the scenario, as in a saved run. */
-    private static boolean overridesValues(Parameter<?> key, Tree.Mapping latency) {
-        return latency.valuePlace(key.name()).origin().kind() != Source.Kind.FILE
-                && latency.valuePlace(MEASURED.name()).origin().kind() == Source.Kind.FILE;
-    }
-
     /** Replaces the file name by the content of the file, so that a replay does not need the file. */
     private static void include(ImmutableList<Duration> latencies, SourceRange place, Tree.Mapping mapping) {
         mapping.remove(FILE.name());
+        mapping.remove(READ_FROM.name());
         mapping.remove(COLUMN.name());
         mapping.put(
                 MEASURED.name(),

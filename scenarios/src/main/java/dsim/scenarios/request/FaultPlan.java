@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.Targets;
-import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Postponement;
+import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
@@ -48,13 +48,39 @@ public final class FaultPlan {
                         + faults(written).size() + "]={...}'");
     }
 
-    /** The edits that mark the last faults of a scenario as added, where these faults would otherwise change its storm or its plan. */
-    static List<Edit> marksOfAdded(Scenario scenario, int added) {
-        List<FaultSchedule.Entry> all = scenario.faults().entries();
-        List<FaultSchedule.Entry> own = all.subList(0, Math.max(0, all.size() - added));
-        return IntStream.range(own.size(), all.size())
-                .filter(i -> scenario.hasStorm() || interruptsOutage(all.get(i), own))
-                .mapToObj(i -> Edit.ofDsim("faults[" + i + "].added=true"))
+    /** The indexes of the faults from short options. This command's faults come last, and a saved run's faults are found by their text. */
+    static List<Integer> indexesOfAdded(Request request) {
+        List<String> saved = request.source().edits().stream()
+                .filter(edit -> edit.fault().isPresent())
+                .map(edit -> FlowText.of(ScenarioDraft.value(edit.text())))
+                .toList();
+        Tree.Mapping unmarked = request.tree();
+        unmarked.mappingsIn("faults").values().forEach(fault -> fault.remove("added"));
+        List<String> all = faults(unmarked);
+        int firstNew = all.size() - RunLength.faults(request.edits()).size();
+        return IntStream.range(0, all.size())
+                .filter(i -> i >= firstNew || saved.contains(all.get(i)))
+                .boxed()
+                .toList();
+    }
+
+    /** The indexes of the added faults that would change the scenario's storm or its plan, because they lack {@code added: true}. */
+    static List<Integer> disturbing(Request request) {
+        Optional<Scenario> scenario = RunLength.faults(request.allEdits()).isEmpty()
+                ? Optional.empty()
+                : request.read().scenario();
+        if (scenario.isEmpty()) {
+            return List.of();
+        }
+        List<FaultSchedule.Entry> all = scenario.get().faults().entries();
+        List<Integer> added = indexesOfAdded(request);
+        List<FaultSchedule.Entry> own = IntStream.range(0, all.size())
+                .filter(i -> !added.contains(i))
+                .mapToObj(all::get)
+                .toList();
+        return added.stream()
+                .filter(i -> !all.get(i).isAdded())
+                .filter(i -> scenario.get().hasStorm() || interruptsOutage(all.get(i), own))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dsim.scenarios.request;
 
+import com.google.common.collect.Lists;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.Scenario;
@@ -20,8 +21,24 @@ final class Fitting {
         Optional<Edit> afterFaults = asked.addsFaults()
                 ? RunLength.laterEnd(asked.tree(), asked.source().edits(), asked.edits())
                 : Optional.empty();
-        Request lengthened = afterFaults.map(end -> withMovedEnd(asked, end)).orElse(asked);
+        Request pinned = asked.with(pinsInLengthenedRecord(asked));
+        Request lengthened = afterFaults.map(end -> withMovedEnd(pinned, end)).orElse(pinned);
         return withMarks(withRoomBeforeCut(lengthened));
+    }
+
+    /** New random faults in a saved run get the window that they would have had before dsim lengthened that run. */
+    private static List<Edit> pinsInLengthenedRecord(Request asked) {
+        List<Edit> earlier = asked.source().edits();
+        boolean changesChaos = asked.edits().stream().anyMatch(edit -> edit.isWithin("chaos"));
+        if (!changesChaos || RunLength.faults(earlier).isEmpty() || RunLength.isSetByUser(asked.allEdits())) {
+            return List.of();
+        }
+        Request saved = asked.keeping(edit -> edit.fault().isEmpty());
+        List<Edit> removals =
+                Lists.transform(Lists.reverse(FaultPlan.indexesOfAdded(saved)), i -> Edit.ofDsim("faults[" + i + "]="));
+        return RunLength.usualEnd(saved.tree(), earlier)
+                .map(end -> pinsBetween(saved.with(removals).with(end), saved))
+                .orElse(List.of());
     }
 
     /** Adds an end that dsim has chosen. The random faults stay where they were. */
@@ -31,13 +48,16 @@ final class Fitting {
 
     /** The edits with which another end leaves the random faults where they are. */
     static List<Edit> pins(Request request, Edit end) {
-        if (request.tree().value("chaos").isEmpty()) {
+        return pinsBetween(request, request.with(end));
+    }
+
+    private static List<Edit> pinsBetween(Request before, Request after) {
+        if (before.tree().value("chaos").isEmpty()) {
             return List.of();
         }
-        Optional<ScenarioDraft> moved =
-                request.with(end).with(WITHOUT_PLAN).read().draft();
-        return withoutLateFaults(request)
-                .flatMap(before -> moved.map(draft -> RandomWindow.pins(before, draft)))
+        Optional<ScenarioDraft> moved = after.with(WITHOUT_PLAN).read().draft();
+        return withoutLateFaults(before)
+                .flatMap(scenario -> moved.map(draft -> RandomWindow.pins(scenario, draft)))
                 .orElse(List.of());
     }
 
@@ -58,13 +78,17 @@ final class Fitting {
         return RunLength.mayEndBefore(request.tree(), cut) ? withMovedEnd(request, RunLength.endAt(cut)) : request;
     }
 
+    /** Marks the added faults that need it. A fault that has disturbed the saved run already stays as it was recorded. */
     private static Request withMarks(Request request) {
-        int added = RunLength.faults(request.edits()).size();
-        return added == 0
-                ? request
-                : request.read()
-                        .scenario()
-                        .map(scenario -> request.with(FaultPlan.marksOfAdded(scenario, added)))
-                        .orElse(request);
+        if (request.edits().isEmpty()) {
+            return request;
+        }
+        boolean replacesFaults =
+                request.edits().stream().anyMatch(edit -> edit.path().equals("faults"));
+        List<Integer> recorded = replacesFaults ? List.of() : FaultPlan.disturbing(request.unchanged());
+        return request.with(FaultPlan.disturbing(request).stream()
+                .filter(i -> !recorded.contains(i))
+                .map(i -> Edit.ofDsim("faults[" + i + "].added=true"))
+                .toList());
     }
 }

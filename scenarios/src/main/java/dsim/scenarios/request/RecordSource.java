@@ -16,6 +16,7 @@ import dsim.scenarios.stored.EditHistory;
 import dsim.scenarios.workspace.Workspace;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.ResolvedText;
+import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.TreeDifference;
 import dsim.scenarios.yaml.TreePath;
@@ -58,7 +59,7 @@ public final class RecordSource extends SavedSource {
         String stored = run().stored().definition();
         Tree.Mapping migrated =
                 YamlText.mapping(run().stored().origin().definition(stored)).orElseThrow();
-        NamedFiles.copyLatencies(migrated, written);
+        NamedFiles.copyLatencies(migrated, written, ResourceLoader.empty());
         for (TreeDifference added :
                 TreeDifference.between(migrated, YamlText.mapping(stored).orElseThrow())) {
             TreePath.parse(added.path(), written.place())

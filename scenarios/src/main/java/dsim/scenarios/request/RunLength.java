@@ -57,6 +57,14 @@ public final class RunLength {
         return movedEnd(stop, end -> endOfFaults(all).plus(Comparators.max(end.minus(endOfFaults(earlier)), least)));
     }
 
+    /** The edit that takes back the lengthening for the faults of a saved run. */
+    static Optional<Edit> usualEnd(Tree.Mapping scenario, List<Edit> earlier) {
+        return scenario.value("stop").orElse(null) instanceof Tree.Mapping stop
+                        && earlier.stream().anyMatch(RunLength::isSetBy)
+                ? movedEnd(stop, end -> end.minus(endOfFaults(earlier)))
+                : Optional.empty();
+    }
+
     /** The edit that moves each time of a scenario's {@code stop}; empty if the end has no valid time. */
     public static Optional<Edit> movedEnd(Tree.Mapping stop, UnaryOperator<Duration> move) {
         String key = keyOfEnd(stop);

@@ -106,7 +106,40 @@ class WhatIfExamplesTest {
         assertEquals(whole, dsim().digest("run run.json --set nodes.p.run=ring"));
         assertEquals(
                 dsim().digest("run vote.yaml"), dsim().digest("run run.json --set network.latency.file=delays.csv"));
-        dsim().run("run run.json --set network.latency.column=2").assertSays(ExitCode.USAGE);
+        assertEquals(dsim().digest("run vote.yaml"), dsim().digest("run run.json --set network.latency.column=1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"column=1", "file=other.csv"})
+    void aRecordRemembersTheFileAndTheColumnOfItsLatencies(String setting) throws IOException {
+        Files.writeString(writeVote("{latency: #}"), "latency (ms),back (ms)\n12,100\n15,200\n");
+        Files.writeString(directory.resolve("other.csv"), "latency (ms),back (ms)\n1,30\n2,40\n");
+        String first = "run vote.yaml --set network.latency.column=2";
+        String change = " --set network.latency." + setting;
+        dsim().run(first + " --out first");
+        dsim().run("run first --nodes 4 --out second");
+
+        String digest = dsim().digest("run second --out third" + change);
+
+        assertEquals(dsim().digest(first + " --nodes 4" + change), digest);
+        Files.delete(directory.resolve("delays.csv"));
+        Files.delete(directory.resolve("other.csv"));
+        assertEquals(digest, dsim().digest("run third --nodes 4"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bully-leader-crash --crash p3@30s+1s, --set faults[1].at=40s",
+        "bully-leader-crash --crash p3@2s+1s, --set faults[0].at=1s",
+        "bully-leader-crash --crash p3@8s+1s, --set chaos.storm=true",
+        "bully-leader-crash --partition p3@30s+1s, --set chaos.faults=4 --crash p1@50s+1s",
+        "cristian-bug-late-answer --crash c1@20s+1s, --set chaos.storm=true",
+        "cristian-bug-late-answer --crash c1@20s+1s, --set chaos.from=2s"
+    })
+    void aSavedFaultStillCountsAsAdded(String first, String second) {
+        dsim().run("run " + first + " --out saved");
+
+        assertEquals(dsim().digest("run " + first + " " + second), dsim().digest("run saved " + second));
     }
 
     /** Writes a scenario whose network reads its latencies from a file, and returns that file. */
@@ -142,6 +175,7 @@ class WhatIfExamplesTest {
 
         assertEquals(recorded, dsim().digest("replay run.json"));
         assertEquals(recorded, dsim().digest("run run.json"));
+        assertEquals(recorded, dsim().digest("run run.json --set stop.max-events=999999"));
         assertNotEquals(recorded, dsim().digest("run " + command));
     }
 
