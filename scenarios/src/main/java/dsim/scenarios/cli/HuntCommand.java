@@ -111,8 +111,8 @@ final class HuntCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         options.check(console);
         ParseResult reading = request.get()
-                .with(search.editsAfter(request.get().edits()))
                 .withSeed(Optional.of("1"))
+                .refitted(search.editsAfter(request.get().edits()))
                 .valid();
         request.get().warnOfIgnoredEnd();
         failures.check(console, reading);

@@ -29,11 +29,8 @@ record Baseline(Request before, Request changed, RunResult result) {
         List<Edit> fees = change.stream()
                 .filter(edit -> edit.path().endsWith(".params.fee"))
                 .toList();
-        return changesNetwork
-                        && !fees.isEmpty()
-                        && before.with(fees).read().scenario().isPresent()
-                ? fees
-                : List.of();
+        boolean changesBoth = changesNetwork && !fees.isEmpty();
+        return changesBoth && before.with(fees).read().scenario().isPresent() ? fees : List.of();
     }
 
     /** Tells the reader about the {@link #sharedEdits}. */

@@ -56,17 +56,13 @@ final class Fitting {
             return List.of();
         }
         Optional<ScenarioDraft> moved = after.with(WITHOUT_PLAN).read().draft();
-        return withoutLateFaults(before)
-                .flatMap(scenario -> moved.map(draft -> RandomWindow.pins(scenario, draft)))
-                .orElse(List.of());
-    }
-
-    /** The scenario with its present end. It compiles only without the faults and requests that need a later end. */
-    private static Optional<Scenario> withoutLateFaults(Request request) {
-        return request.keeping(edit -> edit.fault().isEmpty())
+        // With the earlier end, the scenario compiles only without the faults and requests that need the later end.
+        Optional<Scenario> unmoved = before.keeping(edit -> edit.fault().isEmpty())
                 .read()
                 .scenario()
-                .or(() -> request.with(WITHOUT_PLAN).read().scenario());
+                .or(() -> before.with(WITHOUT_PLAN).read().scenario());
+        return unmoved.flatMap(scenario -> moved.map(draft -> RandomWindow.pins(scenario, draft)))
+                .orElse(List.of());
     }
 
     /** A later {@code --until} becomes the scenario's end if the scenario needs that time, because a record must be valid by itself. */
@@ -80,9 +76,7 @@ final class Fitting {
 
     /** Marks the added faults that need it. A fault that has disturbed the saved run already stays as it was recorded. */
     private static Request withMarks(Request request) {
-        if (request.edits().isEmpty()) {
-            return request;
-        }
+
         boolean replacesFaults =
                 request.edits().stream().anyMatch(edit -> edit.path().equals("faults"));
         List<Integer> recorded = replacesFaults ? List.of() : FaultPlan.disturbing(request.unchanged());

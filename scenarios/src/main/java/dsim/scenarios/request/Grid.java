@@ -106,8 +106,7 @@ public record Grid(Request request, ImmutableList<Setting> settings) {
     public Request at(Map<String, String> values) {
         List<Edit> edits = Lists.newArrayList(Edit.ofDsim("sweep="));
         values.forEach((path, value) -> edits.addAll(edits(path, value)));
-        Request asked = request.keeping(edit -> edit.author() == Edit.Author.USER);
-        return Fitting.of(asked.with(edits).withSeed(Optional.of("1")));
+        return request.withSeed(Optional.of("1")).refitted(edits);
     }
 
     private List<Edit> edits(String path, String value) {

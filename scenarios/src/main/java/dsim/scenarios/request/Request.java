@@ -45,6 +45,11 @@ public record Request(RequestReader reader, RunSource source, Overrides override
         return new Request(reader, source, overrides.with(releases).with(further), until);
     }
 
+    /** Adds edits to a completed request. dsim chooses its own edits anew, as if the user had given all edits at once. */
+    public Request refitted(List<Edit> further) {
+        return Fitting.of(keeping(edit -> edit.author() == Edit.Author.USER).with(further));
+    }
+
     /** This request with only some of this command's edits. */
     Request keeping(Predicate<Edit> isKept) {
         Overrides none =
@@ -206,7 +211,15 @@ public record Request(RequestReader reader, RunSource source, Overrides override
         // A further list of faults contains the added faults already, so short options would add them again.
         boolean needsLongForms =
                 addsFaults() && further.stream().anyMatch(each -> Edit.set(each).isWithin("faults"));
-        return needsLongForms ? longForms(edits().stream()).collect(ImmutableList.toImmutableList()) : arguments();
+        if (!needsLongForms) {
+            return arguments();
+        }
+        List<Edit> singleValues = further.stream()
+                .map(Edit::set)
+                .filter(edit -> edit.path().contains("."))
+                .toList();
+        Stream<Edit> before = refitted(singleValues).edits().stream().filter(edit -> !singleValues.contains(edit));
+        return longForms(before).collect(ImmutableList.toImmutableList());
     }
 
     static Stream<String> longForms(Stream<Edit> edits) {

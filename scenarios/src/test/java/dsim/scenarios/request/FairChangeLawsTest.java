@@ -215,6 +215,17 @@ class FairChangeLawsTest {
         return JSON.readTree(said.out());
     }
 
+    @Test
+    void aSweepOffersTheRunThatHasFailed() {
+        JsonNode sweep = dsim().json(
+                        "sweep bully-leader-crash --crash p3@30s+1s --loss 40% --seeds 1..1 --vary faults[1].at=40s");
+        String offer = sweep.requiredAt("/failures/0/replay").asString();
+
+        assertEquals(
+                sweep.requiredAt("/results/0/digest"),
+                pasted(offer.substring("dsim ".length())).get("digest"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "bully-leader-crash, --drop 30%, --loss 30%",

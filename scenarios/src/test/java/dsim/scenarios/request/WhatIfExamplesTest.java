@@ -66,6 +66,15 @@ class WhatIfExamplesTest {
     }
 
     @Test
+    void aStormOfAHuntIsTheStormOfASingleRun() {
+        String runs = " cristian-bug-late-answer --crash c1@20s+1s --seeds 1..20 ";
+
+        assertEquals(
+                dsim().json("sweep" + runs + "--set chaos.storm=true").required("failed"),
+                dsim().json("hunt" + runs + "--storm").required("failed"));
+    }
+
+    @Test
     void aFaultAfterUntilIsRefused() {
         dsim().run("run bully-leader-crash --until 100s --set faults[1].at=101s")
                 .assertSays(ExitCode.USAGE, "100s");
