@@ -160,6 +160,9 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
             return strangers.admitsMembers(from, ImmutableList.of(announcement.leader()));
         } else if (message instanceof Ok || message instanceof ProbeAnswer) {
             return strangers.admitsAnswer(from);
+        } else if (message instanceof Election && context.hasOtherProcesses() && isAmong(above, from)) {
+            // The sender ranks the nodes differently. After an OK, each node would wait for the other to win.
+            return false;
         }
         return message instanceof StartElection || strangers.admitsSender(from);
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group survives a real process that comes late with other options, or that is started again. */
@@ -70,14 +71,15 @@ class ClassMistakesIT {
         assertReplays();
     }
 
-    /** Other identities are the effect of another seed. Here they are written out, so that p3 is the strongest in both processes. */
+    /** Other identities are the effect of another seed. Here they are written out, so that p3 takes itself for the strongest or the weakest node. */
     @ParameterizedTest
-    @ValueSource(strings = {"bully-leader-crash", "ring-leader-crash"})
-    void electsWithoutANodeOfOtherIdentitiesUntilItIsCorrected(String name) throws Exception {
+    @CsvSource({"bully-leader-crash, 13", "bully-leader-crash, 10", "ring-leader-crash, 13"})
+    void electsWithoutANodeOfOtherIdentitiesUntilItIsCorrected(String name, int identity) throws Exception {
         Addresses.write(directory, "p1", "p2", "p3");
         String scenario = name + " --nodes 3" + QUICK;
         try (Running group = start("p1,p2", scenario).prints("p2 is the new coordinator")) {
-            try (Program odd = Program.dsim(directory, only("p3", scenario + " --set nodes.p.identity=[11,12,13]"))) {
+            try (Program odd = Program.dsim(
+                    directory, only("p3", scenario + " --set nodes.p.identity=[11,12," + identity + "]"))) {
                 group.prints("p3 uses an unknown identity")
                         .records(recording(), "(?s)IdentitiesDiffer.*node\": \"p2[^\\n]*sends ProbeAnswer");
                 odd.prints("uses an unknown identity");
@@ -89,7 +91,32 @@ class ClassMistakesIT {
                 group.prints("learns that p3 leads").stop().assertSays(ExitCode.OK);
             }
         }
-        assertFalse(Files.readString(recording()).contains("AcceptedLeader[leader=13]"));
+        assertFalse(Files.readString(recording()).contains("AcceptedLeader[leader=" + identity + "]"));
+        assertReplays();
+    }
+
+    /** Nobody would take an unknown candidate off the ring once its own process has ended. */
+    @Test
+    void forwardsNoUnknownCandidateInChangRoberts() throws IOException {
+        Addresses.write(directory, "p1", "p2", "p3");
+        Files.writeString(
+                directory.resolve("lab.yaml"),
+                "{stop: {at: 1h}, nodes: {p: {run: chang-roberts, count: 3, params: {initial-leader: none}}}}");
+        Shell shell = Shell.in(directory);
+        try (Running group =
+                shell.start(only("p1,p2", "lab.yaml --record group.rec")).prints("p2 starts")) {
+            try (Running odd = shell.start(only("p3", "lab.yaml --set nodes.p.identity=[11,12,13]"))) {
+                group.prints("p3 uses an unknown identity");
+                odd.stop().assertSays(ExitCode.UNREACHABLE);
+            }
+            try (Running corrected = shell.start(only("p3", "lab.yaml"))) {
+                corrected.prints("p3 is the new coordinator");
+                group.prints("learns that p3 leads").stop().assertSays(ExitCode.OK);
+            }
+        }
+        String recorded = Files.readString(recording());
+        assertTrue(recorded.contains("sends Election[candidate=3]"));
+        assertFalse(recorded.contains("sends Election[candidate=13]"));
         assertReplays();
     }
 
