@@ -1,11 +1,13 @@
 package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Document;
 import dsim.document.Status;
 import dsim.live.EndpointException;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.run.RunResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,17 +19,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DroppedPlanIT {
 
     private static Status outcome(String yaml) throws EndpointException {
+        return result(yaml).outcome();
+    }
+
+    private static RunResult result(String yaml) throws EndpointException {
         try (LiveRun run = LiveRuns.open("stop: {at: 10s}\n" + yaml)) {
-            return run.carryOut(Optional.of(Duration.ofMillis(100))).run().outcome();
+            return run.carryOut(Optional.of(Duration.ofMillis(100))).run();
         }
     }
 
     /** An election on a ring of three costs 6 messages, so a bound of 7 fails with the request too. */
     @ParameterizedTest
-    @CsvSource({"6, VACUOUS", "7, FAIL"})
+    @CsvSource({"6, PASS", "7, FAIL"})
     void excusesOnlyAFailureThatTheRequestWouldPrevent(int messages, Status expected) throws EndpointException {
         assertEquals(expected, outcome("""
-            nodes: {p: {run: ring, count: 3, params: {initial-leader: none, elect-on-start: false}}}
+            nodes: {p: {run: ring, count: 3, params: {initial-leader: highest, probe-every: 20ms}}}
             workload: [{at: 1s, do: elect, node: p1}]
             expect: [{finally: leader-agreed}, {at: end, metric: election.messages, min: %d}]
             """.formatted(messages)));
@@ -43,12 +49,15 @@ class DroppedPlanIT {
     }
 
     @Test
-    void isVacuousIfOnlyTheRequestWouldStartAnElection() throws EndpointException {
-        assertEquals(Status.VACUOUS, outcome("""
+    void doesNotAskForALongerRunIfOnlyTheRequestCouldMeetTheDeadline() throws EndpointException {
+        RunResult idle = result("""
             nodes: {p: {run: ring, count: 3, params: {initial-leader: none, elect-on-start: false}}}
             workload: [{at: 1s, do: elect, node: p1}]
             expect: [{eventually: leader-agreed, within: 9s}]
-            """));
+            """);
+
+        assertEquals(Status.VACUOUS, idle.outcome());
+        assertTrue(idle.verdicts().get(0).advice().contains("--as-planned"));
     }
 
     @ParameterizedTest
