@@ -137,10 +137,15 @@ public record LivePlan(
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Whether this process runs a server: a node that {@code dsim serve} could run, or that a parameter of the scenario names. */
+    /**
+     * Whether this process may run a server: a node that {@code dsim serve} could run, or that a parameter of the scenario names.
+     * A user's server need not be declared, so a node also counts if it may be waiting for the nodes of another algorithm.
+     */
     boolean runsServer(Scenario scenario) {
+        boolean hasSeveralAlgorithms = scenario.algorithms().size() > 1;
         Stream<String> servers = scenario.groups().stream()
                 .filter(group -> group.algorithm().isServer()
+                        || (hasSeveralAlgorithms && group.algorithm().isListening())
                         || group.algorithm().liveModes().stream()
                                 .anyMatch(mode -> mode.command() == LiveMode.Command.SERVE))
                 .flatMap(group -> group.addresses().stream())

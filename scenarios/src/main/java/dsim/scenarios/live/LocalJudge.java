@@ -3,7 +3,10 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithm.Algorithm;
 import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.ElectionMessages;
+import dsim.algorithms.raft.RaftMessage;
 import dsim.check.Judged;
 import dsim.check.Metric;
 import dsim.check.Verdict;
@@ -55,7 +58,18 @@ final class LocalJudge implements TraceSink {
         this.traffic = new RemoteTraffic(placement, known, mismatches, plan.runsServer(scenario));
         this.requests = new LocalRequests(scenario);
         this.electionMessages = scenario.algorithms().stream()
-                .flatMap(algorithm -> algorithm.metrics().stream())
+                .flatMap(algorithm -> electionMessagesOf(algorithm).stream())
+                .findFirst();
+    }
+
+    /** Raft lacks the metric, because the metric marks the algorithms that only elect. */
+    private static Optional<Metric> electionMessagesOf(Algorithm<?, ?, ?> algorithm) {
+        if (algorithm.name().equals("raft")) {
+            return Optional.of(new ElectionMessages(
+                    ImmutableMap.of(RaftMessage.RequestVote.class, "RequestVote", RaftMessage.Vote.class, "Vote"),
+                    ImmutableMap.of()));
+        }
+        return algorithm.metrics().stream()
                 .filter(metric -> metric.name().equals("election.messages"))
                 .findFirst()
                 .map(definition -> definition.metric().apply(new SharedAggregates()));

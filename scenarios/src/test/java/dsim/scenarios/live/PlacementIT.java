@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,15 @@ class PlacementIT {
         public void onMessage(Address from, Hello message) {}
     }
 
+    private record Listener(GroupContext<Config> group, Context<Hello, Hello> context) implements Actor<Hello, Hello> {
+
+        @Override
+        public void onStart() {}
+
+        @Override
+        public void onMessage(Address from, Hello message) {}
+    }
+
     private static final String BULLY = "bully-leader-crash --nodes 2";
 
     @TempDir
@@ -99,6 +109,9 @@ class PlacementIT {
         ofUser = shell.with(AlgorithmRegistry.of(ImmutableList.of(
                 Algorithm.named("greeter", Config.class, Hello.class, Greeter::new)
                         .summary("greets")
+                        .build(),
+                Algorithm.named("listener", Config.class, Hello.class, Listener::new)
+                        .summary("listens")
                         .build(),
                 Algorithm.named("teller", SameNames.class, Hello.class, Teller::new)
                         .summary("tells")
@@ -229,6 +242,32 @@ class PlacementIT {
         assertEquals(
                 List.of(),
                 strings(json(ExitCode.OK, shell.run(only(server, scenario + " --for 1ms --json"))), "heard"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"greeter, 0", "listener, 4"})
+    void takesASilentNodeForAServerOnlyBesideAnotherAlgorithm(String other, int exitCode) throws IOException {
+        write("own.yaml", "{stop: {at: 1s}, nodes: {silent: {run: listener}, other: {run: " + other + "}}}");
+        Addresses.write(directory, "silent", "other");
+
+        ofUser.run(only("silent", "own.yaml --for 1ms")).assertSays(exitCode);
+    }
+
+    @Test
+    void countsTheVotesOfRaftButNotItsHeartbeats() throws IOException {
+        Addresses.write(directory, "n1", "n2", "n3");
+        Path recording = directory.resolve("raft.rec");
+        try (Running majority = shell.start(only("n1,n2", "raft-leader-crash --nodes 3 --json --record raft.rec"))) {
+            JsonNode report = json(
+                    ExitCode.UNREACHABLE,
+                    majority.records(recording, "sends Appended").stop());
+
+            long recorded = Pattern.compile("sends (Request)?Vote")
+                    .matcher(Files.readString(recording))
+                    .results()
+                    .count();
+            assertEquals(recorded, report.required("electionMessagesSent").asLong());
+        }
     }
 
     @Test
