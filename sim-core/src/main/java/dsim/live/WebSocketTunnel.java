@@ -18,6 +18,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -44,6 +45,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -149,10 +152,17 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
 
     /** {@code Retry-After} is a number of seconds or a date. A date counts from the server's own {@code Date}, since clocks may differ. */
     private static Duration retryAfter(HttpHeaders headers) {
-        long nowMillis = headers.getTimeMillis(HttpHeaderNames.DATE, System.currentTimeMillis());
-        long untilMillis = headers.getTimeMillis(HttpHeaderNames.RETRY_AFTER, nowMillis);
-        int secondsToDate = (int) Math.ceil((untilMillis - nowMillis) / 1000.0);
+        Instant now = date(headers, HttpHeaderNames.DATE).orElseGet(Instant::now);
+        Instant until = date(headers, HttpHeaderNames.RETRY_AFTER).orElse(now);
+        int secondsToDate = (int) Math.ceil(Duration.between(now, until).toMillis() / 1000.0);
         return Duration.ofSeconds(Math.max(0, headers.getInt(HttpHeaderNames.RETRY_AFTER, secondsToDate)));
+    }
+
+    /** The date in a header; empty if the header is absent, or contains something else. */
+    private static Optional<Instant> date(HttpHeaders headers, CharSequence name) {
+        return Optional.ofNullable(headers.get(name))
+                .map(DateFormatter::parseHttpDate)
+                .map(Date::toInstant);
     }
 
     private void onFrame(ChannelHandlerContext context, WebSocketFrame frame) {
