@@ -6,7 +6,7 @@ import dsim.algorithms.clocks.ClockObservation.Corrected;
 import dsim.algorithms.clocks.ClockObservation.Estimated;
 import dsim.algorithms.clocks.ClockObservation.MasterDisconnected;
 import dsim.algorithms.clocks.ClockObservation.NoEstimate;
-import dsim.document.Numbers;
+import dsim.document.WordList;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Collection;
@@ -73,9 +73,7 @@ final class UncorrectedClocks implements TraceSink {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        int head = Math.min(names.size() - 1, NAMES_MAX);
-        String last = head == names.size() - 1 ? names.get(head) : Numbers.counted(names.size() - head, "other");
-        String subject = head == 0 ? last + " is" : String.join(", ", names.subList(0, head)) + " and " + last + " are";
+        String subject = WordList.of(names, NAMES_MAX + 1) + (names.size() == 1 ? " is" : " are");
         List<String> reasons =
                 waiting.values().stream().map(Obstacle::reason).distinct().toList();
         return Optional.of(subject + " never corrected" + (reasons.size() == 1 ? ": " + reasons.get(0) : ""));

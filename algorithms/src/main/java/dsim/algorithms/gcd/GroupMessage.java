@@ -12,8 +12,10 @@ import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.pickle.Pickled;
 import dsim.algorithms.pickle.PythonText;
 import dsim.codec.Addressed;
+import dsim.trace.Bookkeeping;
 import dsim.trace.Routine;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -69,7 +71,12 @@ public sealed interface GroupMessage {
      *
      * @param isPickled false: a bare text
      */
-    record Reply(String text, boolean isPickled) implements GroupMessage, MaybeForeign {
+    record Reply(String text, boolean isPickled) implements GroupMessage, MaybeForeign, Bookkeeping {
+        @Override
+        public List<String> bookkeepingFields() {
+            return isPickled ? List.of("isPickled") : List.of();
+        }
+
         @Override
         public Optional<ByteString> foreignBytes() {
             return isPickled ? Optional.empty() : Optional.of(ByteString.of(text.getBytes(StandardCharsets.UTF_8)));

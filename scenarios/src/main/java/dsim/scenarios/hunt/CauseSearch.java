@@ -53,7 +53,7 @@ final class CauseSearch {
             suspects.remove(Noise.LOSS); // its messages are among the causes
         }
         return new Causes(
-                check, enough, ImmutableList.copyOf(suspects), enough.flatMap(this::otherFailure), reruns.count());
+                check, enough, ImmutableList.copyOf(suspects), enough.flatMap(this::otherVerdict), reruns.count());
     }
 
     private boolean precedesFailure(Disturbance suspect) {
@@ -83,7 +83,17 @@ final class CauseSearch {
                 .filter(this::precedesFailure)
                 .toList();
         return SingleMessages.fewest(lost, some -> isEnough(Iterables.concat(others, some)), MESSAGES_MAX)
-                .flatMap(few -> fewest(ImmutableList.copyOf(Iterables.concat(others, few))));
+                .flatMap(few -> fewest(ImmutableList.copyOf(Iterables.concat(others, few))))
+                .map(found -> betterMessage(found, lost).orElse(found));
+    }
+
+    /** If a single cause makes the check fail for another node, one of the lost messages may give the original failure. */
+    private Optional<ImmutableList<Disturbance>> betterMessage(List<Disturbance> causes, List<Disturbance> lost) {
+        if (causes.size() != 1 || otherVerdict(causes).isEmpty()) {
+            return Optional.empty();
+        }
+        return SingleMessages.fewest(
+                lost, some -> isEnough(some) && otherVerdict(some).isEmpty(), 1);
     }
 
     private boolean isEnough(Iterable<Disturbance> kept) {
@@ -94,8 +104,13 @@ final class CauseSearch {
         return reruns.with(ImmutableList.copyOf(Iterables.concat(kept, fixed)));
     }
 
-    private Optional<Verdict> otherFailure(List<Disturbance> causes) {
+    private Optional<Verdict> otherVerdict(List<Disturbance> causes) {
         RunResult rerun = rerunWith(causes).orElseThrow();
+        if (symptom instanceof Symptom.OfCheck untested && untested.verdict().holds()) {
+            String reason = Failure.withoutNumbers(untested.verdict());
+            return Optional.of(rerun.verdicts().get(untested.position()))
+                    .filter(again -> !Failure.withoutNumbers(again).equals(reason));
+        }
         return Failure.of(run)
                 .filter(failure -> failure.in(rerun).isEmpty())
                 .map(failure -> rerun.verdicts().get(failure.position()));

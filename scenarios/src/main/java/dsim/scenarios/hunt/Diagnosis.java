@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Section;
 import dsim.document.Value;
+import dsim.document.WordList;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.Chaos;
@@ -57,7 +58,7 @@ public record Diagnosis(Chaos chaos, Shrinker.Failing smallest) {
         return words.isEmpty() || !smallest.result().scenario().hasPrograms()
                 ? ""
                 : "This failure needs "
-                        + FaultWords.listed(words.stream().distinct().toList())
+                        + WordList.of(words.stream().distinct().toList())
                         + (needed().count() > CLAUSES_MAX ? ". Some may only set the timing." : ".");
     }
 

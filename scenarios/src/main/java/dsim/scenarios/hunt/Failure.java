@@ -62,7 +62,7 @@ public record Failure(
                 hasNode ? Stream.concat(Stream.of(verdict.node()), verdict.involved().stream()) : Stream.empty();
         boolean quotesLines = verdict.isVerbatim()
                 && claimAt(position, result).flatMap(Checker::of).isEmpty();
-        String pattern = hasNode || quotesLines ? "" : verdict.explanation().replaceAll("\\S*\\d\\S*", "#");
+        String pattern = hasNode || quotesLines ? "" : withoutNumbers(verdict);
         return new Failure(
                 position,
                 verdict.name(),
@@ -71,6 +71,10 @@ public record Failure(
                 hasNode ? role(verdict.node(), verdict.atNanos(), result) : "",
                 verdict.atNanos(),
                 RunReport.explanation(verdict));
+    }
+
+    static String withoutNumbers(Verdict verdict) {
+        return verdict.explanation().replaceAll("\\S*\\d\\S*", "#");
     }
 
     private static String exception(Verdict verdict, RunResult result) {

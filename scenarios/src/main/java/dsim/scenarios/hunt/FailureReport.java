@@ -10,6 +10,7 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.document.WordList;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.program.Variation;
@@ -119,7 +120,7 @@ public final class FailureReport {
             names.subList(NAMES_MAX - 1, names.size()).clear();
             names.add(Numbers.counted(nodes.size() - names.size(), "other node"));
         }
-        return names.isEmpty() ? "" : "Shrinking has removed " + FaultWords.listed(names) + ".";
+        return names.isEmpty() ? "" : "Shrinking has removed " + WordList.of(names) + ".";
     }
 
     /** The trail as lines, for the JSON field {@code events}. Readers see it as a table. */

@@ -1,7 +1,6 @@
 package dsim.scenarios.hunt;
 
 import dsim.fault.FaultKind;
-import java.util.List;
 
 /** The words for a whole kind of fault in the answer of a hunt. */
 final class FaultWords {
@@ -48,13 +47,5 @@ final class FaultWords {
             case REORDER -> "messages arrive in order and in time";
             case CLOCK -> "no clock jumps";
         };
-    }
-
-    /** Joins words as in {@code a, b and c}. */
-    static String listed(List<String> words) {
-        int last = words.size() - 1;
-        return last < 1
-                ? String.join("", words)
-                : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
     }
 }

@@ -12,6 +12,7 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.document.WordList;
 import dsim.random.Seed;
 import dsim.reports.stats.Proportion;
 import dsim.scenarios.model.Scenario;
@@ -256,7 +257,7 @@ public final class HuntReport {
         if (names.size() < seeds.size()) {
             names.add(Numbers.grouped(seeds.size() - names.size()) + " more");
         }
-        return (seeds.size() == 1 ? "seed " : "the seeds ") + FaultWords.listed(names);
+        return (seeds.size() == 1 ? "seed " : "the seeds ") + WordList.of(names);
     }
 
     private static String percent(double share) {

@@ -62,19 +62,23 @@ final class Reruns {
             all.add(Noise.DUPLICATE);
         }
         for (FaultReport.Line line : original.ledger().lines()) {
-            FaultKind kind = line.entry().fault().kind();
-            if (kind != FaultKind.RESTART && kind != FaultKind.HEAL) {
+            if (!isEnding(line)) {
                 all.add(new Disturbance.OfFault(line));
             }
         }
         return all.build();
     }
 
+    static boolean isEnding(FaultReport.Line line) {
+        FaultKind kind = line.entry().fault().kind();
+        return kind == FaultKind.RESTART || kind == FaultKind.HEAL;
+    }
+
     int count() {
         return count;
     }
 
-    /** Whether a limit or an interruption has prevented a run. */
+    /** Whether a limit, an interruption or an exception has prevented a run. */
     boolean hasGivenUp() {
         return hasGivenUp;
     }
@@ -102,11 +106,20 @@ final class Reruns {
         List<TraceSink> sinks = Lists.newArrayList(observers);
         sinks.addAll(listeners);
         sinks.add(budget);
-        Optional<RunResult> result = RunExecutor.complete(ScenarioRun.judge(scenario, sinks.toArray(TraceSink[]::new)));
+        Optional<RunResult> result = completed(scenario, sinks);
         count++;
         events += budget.spent();
         hasGivenUp = result.isEmpty();
         return result;
+    }
+
+    /** A user's check or metric may throw without the faults for which it was written. That must not cost the report of the original run. */
+    private static Optional<RunResult> completed(Scenario scenario, List<TraceSink> sinks) {
+        try {
+            return RunExecutor.complete(ScenarioRun.judge(scenario, sinks.toArray(TraceSink[]::new)));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     /** A fault such as {@code crash: leader} may hit another node in a rerun. And a new exception ends a rerun before its checks can pass. */

@@ -1,13 +1,17 @@
 package dsim.scenarios.hunt;
 
+import dsim.check.Trigger;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.run.EventLimit;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trial.RunExecutor;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The first reason why a run has not passed, in a form that can be recognized in another run of the same checks. */
 sealed interface Symptom {
@@ -39,15 +43,20 @@ sealed interface Symptom {
         }
     }
 
-    /** Empty if the run has passed, or was cut short, or is vacuous only because its random faults have tested too little. */
+    /**
+     * Empty if the run has passed, or was cut short, or is vacuous only because its random faults have tested too little. An untested check that waits
+     * for a fault is no symptom, and neither is a restart or a heal without effect: every rerun without faults would show them.
+     */
     static Optional<Symptom> of(RunResult run) {
         boolean isCutShort =
                 RunExecutor.complete(run).isEmpty() || EventLimit.remedy(run).isPresent();
         if (run.outcome() == Status.PASS || isCutShort) {
             return Optional.empty();
         }
-        Optional<Verdict> untested = run.verdicts().stream()
-                .limit(run.scenario().claims().size())
+        List<ExpectationSpec> claims = run.scenario().claims();
+        Optional<Verdict> untested = IntStream.range(0, claims.size())
+                .filter(position -> !awaitsFault(claims.get(position)))
+                .mapToObj(run.verdicts()::get)
                 .filter(Verdict::isVacuous)
                 .findFirst();
         Optional<Verdict> check = FailureStory.firstFailure(run).or(() -> untested);
@@ -57,6 +66,13 @@ sealed interface Symptom {
         return run.ledger().lines().stream()
                 .filter(FaultReport.Line::isIdle)
                 .findFirst()
+                .filter(idle -> !Reruns.isEnding(idle))
                 .map(IdleFault::new);
+    }
+
+    private static boolean awaitsFault(ExpectationSpec claim) {
+        return claim instanceof ExpectationSpec.Eventually eventually
+                && !eventually.after().equals(Trigger.START_OF_RUN)
+                && !eventually.after().equals(Trigger.CALM);
     }
 }

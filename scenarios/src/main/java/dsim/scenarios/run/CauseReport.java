@@ -1,5 +1,6 @@
 package dsim.scenarios.run;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
@@ -9,6 +10,7 @@ import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Value;
+import dsim.document.WordList;
 import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
@@ -39,7 +41,17 @@ record CauseReport(RunResult result, Causes causes) {
         if (enough.isEmpty()) {
             return Answer.of(withoutAnyFault());
         }
-        return Answer.of(enough(enough), causes.others().isEmpty() ? "" : without(others()));
+        return Answer.of(enough(enough), causes.others().isEmpty() ? difference() : without(others()));
+    }
+
+    private String difference() {
+        return otherReason()
+                .map(reason -> "But the reason then differs: " + reason + ".")
+                .orElse("");
+    }
+
+    private Optional<String> otherReason() {
+        return causes.otherVerdict().map(RunReport::explanation).map(CharMatcher.anyOf(". \n")::trimTrailingFrom);
     }
 
     private boolean hasFailed() {
@@ -48,11 +60,11 @@ record CauseReport(RunResult result, Causes causes) {
 
     private String enough(List<Disturbance> enough) {
         String outcome = hasFailed()
-                ? (causes.otherFailure().isEmpty() ? "for this failure" : "to make this check fail")
+                ? (causes.otherVerdict().isEmpty() ? "for this failure" : "to make this check fail")
                 : causes.check()
                         .map(check -> "to leave '" + check.name() + "' untested")
                         .orElseGet(() -> "to leave " + idleFault() + " without effect");
-        String names = listed(Lists.transform(enough, this::name));
+        String names = WordList.of(Lists.transform(enough, this::name));
         if (enough.size() > 1) {
             return "Together, " + names + " are enough " + outcome + ".";
         }
@@ -85,9 +97,8 @@ record CauseReport(RunResult result, Causes causes) {
         if (causes.check().isEmpty()) {
             return "Even without " + faults + ", " + idleFault() + " has no effect.";
         }
-        String otherwise = causes.otherFailure()
-                .map(verdict -> ", but differently: " + RunReport.explanation(verdict))
-                .orElse("");
+        String otherwise =
+                otherReason().map(reason -> ", but differently: " + reason).orElse("");
         return (hasFailed()
                         ? "The check also fails without "
                         : "The check '" + causes.check().get().name() + "' is also untested without ")
@@ -106,24 +117,19 @@ record CauseReport(RunResult result, Causes causes) {
         String reason = result.scenario().hasPrograms()
                 ? "dsim does not rerun programs to find the cause."
                 : "dsim's reruns have not isolated the cause.";
-        return reason + " The run had " + listed(names) + ".";
+        return reason + " The run had " + WordList.of(names) + ".";
     }
 
     /** Names the other suspects, or counts them if they are many. */
     private String others() {
         List<Disturbance> others = causes.others();
         if (others.size() <= OTHERS_MAX) {
-            return listed(Lists.transform(others, this::name));
+            return WordList.of(Lists.transform(others, this::name));
         }
         List<String> names = new ArrayList<>();
         others.stream().filter(Noise.class::isInstance).map(this::name).forEach(names::add);
         names.add("the " + Numbers.grouped(others.size() - names.size()) + " other faults");
-        return listed(names);
-    }
-
-    private static String listed(List<String> names) {
-        int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+        return WordList.of(names);
     }
 
     private String name(Disturbance cause) {

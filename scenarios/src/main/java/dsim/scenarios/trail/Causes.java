@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  * @param check the failed or untested check; empty if the run is vacuous only because a fault had no effect
  * @param enough the disturbances with which a rerun had the same outcome; empty if the search had no result
  * @param others the remaining suspects
- * @param otherFailure the check's verdict in that rerun, if the check has failed for other nodes there
+ * @param otherVerdict the check's verdict in that rerun, if the check has failed for other nodes there, or was untested for another reason
  */
 public record Causes(
         Optional<Verdict> check,
         Optional<ImmutableList<Disturbance>> enough,
         ImmutableList<Disturbance> others,
-        Optional<Verdict> otherFailure,
+        Optional<Verdict> otherVerdict,
         int reruns) {
 
     /** The causes, followed by the planned faults that have begun. */

@@ -103,6 +103,57 @@ class CauseSearchTest {
                         .exitCode());
     }
 
+    /** The check fails for p1. The loss of p3's announcement would make it fail too, but for p4. */
+    @Test
+    void prefersTheMessageThatGivesTheSameFailure() {
+        JsonNode run = json("run ring-process-five-starts --loss 10% --latency 100ms --seed 207");
+
+        assertEquals(List.of("lose p8->p1 Election#1"), faults(run, "enough"));
+    }
+
+    /** A check "after crash" is untested in every run without a crash, which must not excuse the loss. */
+    @Test
+    void blamesTheLossIfThereWasNoLeaderToCrash() {
+        assertEquals(List.of("network.loss"), faults(json("run raft-leader-crash --loss 60%"), "enough"));
+    }
+
+    @Test
+    void doesNotLeaveOutTheFaultThatACheckOrARestartWaitsFor() {
+        for (String change : List.of("--until 6s", "--set faults[0].for=1s")) {
+            JsonNode run = json("run bully-leader-crash " + change);
+
+            assertEquals("vacuous", run.get("verdict").asString(), change);
+            assertFalse(run.has("causes"), change);
+        }
+    }
+
+    /** The crash waits for the first leader, and the pause delays that leader. So the crash comes earlier in the rerun. */
+    @Test
+    void namesAConditionalFaultWithoutItsTime() throws IOException {
+        Files.writeString(directory.resolve("when.yaml"), """
+                stop: {at: 10s}
+                nodes: {n: {run: raft, count: 3}}
+                faults: [{at: 1ms, for: 2s, pause: n}, {when: has-leader, crash: [n1, n2]}]
+                expect: [{finally: has-leader}]
+                """);
+
+        JsonNode run = json("run when.yaml");
+
+        assertEquals(1, faults(run, "enough").size());
+        assertTrue(
+                run.at("/answer/1").asString().endsWith("n1 and n2 (when has-leader)."),
+                run.get("answer").toString());
+    }
+
+    /** The check fails for p1, which is cut off. The later partition is enough too, but only p3 suffers from it. */
+    @Test
+    void tellsHowTheRerunHasFailedIfThatDiffers() {
+        JsonNode run = json("run ring-process-five-starts --partition p1@500ms --partition p3@600ms");
+
+        assertTrue(run.at("/answer/0").asString().contains("p1 (1) knows no leader"));
+        assertTrue(run.at("/answer/2").asString().contains("p3 (3) knows no leader"));
+    }
+
     @Test
     void aRunThatPassesHasNoCauses() {
         assertFalse(json("run bully-leader-crash").has("causes"));

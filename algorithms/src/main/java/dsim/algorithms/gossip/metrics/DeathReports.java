@@ -19,6 +19,7 @@ import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.document.WordList;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -270,8 +271,6 @@ public final class DeathReports implements ReportObserver {
     }
 
     static String listed(List<String> all) {
-        int head = Math.min(all.size(), NAMES_MAX) - 1;
-        String last = all.size() > NAMES_MAX ? Numbers.counted(all.size() - head, "other") : all.get(head);
-        return head == 0 ? last : String.join(", ", all.subList(0, head)) + " and " + last;
+        return WordList.of(all, NAMES_MAX);
     }
 }

@@ -1,0 +1,23 @@
+package dsim.document;
+
+import java.util.List;
+
+/** Joins words as in {@code a, b and c}. Internal: may change in any release. */
+public final class WordList {
+
+    private WordList() {}
+
+    public static String of(List<String> words) {
+        return of(words, words.size());
+    }
+
+    /** A list with a limited number of parts, such as {@code a, b and 5 others} for three parts. */
+    public static String of(List<String> words, int partsMax) {
+        if (words.size() < 2) {
+            return String.join("", words);
+        }
+        int head = Math.min(words.size(), partsMax) - 1;
+        String last = words.size() > partsMax ? Numbers.counted(words.size() - head, "other") : words.get(head);
+        return String.join(", ", words.subList(0, head)) + " and " + last;
+    }
+}
