@@ -57,10 +57,17 @@ final class CauseSearch {
     }
 
     private boolean precedesFailure(Disturbance suspect) {
-        long failureNanos =
-                check.filter(verdict -> !verdict.holds()).map(Verdict::atNanos).orElse(run.virtualNanos());
         return !(suspect instanceof Disturbance.OfFault fault)
-                || fault.line().armedAtNanos().orElse(Long.MAX_VALUE) <= failureNanos;
+                || fault.line().armedAtNanos().orElse(Long.MAX_VALUE) <= failureNanos();
+    }
+
+    /** The time from which nothing can change the symptom. A crash has its effect at once, or never. */
+    private long failureNanos() {
+        if (symptom instanceof Symptom.IdleFault idle
+                && idle.fault().entry().fault().kind().takesDown()) {
+            return idle.fault().armedAtNanos().orElse(run.virtualNanos());
+        }
+        return check.filter(verdict -> !verdict.holds()).map(Verdict::atNanos).orElse(run.virtualNanos());
     }
 
     /** A part of the suspects that is enough, and from which no suspect can be left out; empty if the reruns have shown no such part. */

@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Adds random faults to each lab. Whatever the verdict, the short answer shows each fault that has begun. The oracle is the command line. */
 class AnswerLawsTest {
 
+    /** Only a long story folds rows. */
+    private static final int FAULTS_OF_LONG_STORY = 10;
+
     /** A lab, with some nodes that all run during a span of time. */
     private record Lab(String command, String nodes, int fromMillis, int toMillis) {}
 
@@ -85,13 +88,13 @@ class AnswerLawsTest {
     private void ask(Lab lab, int questions) {
         Random random = new Random(lab.command.hashCode());
         for (int seed = 1; seed <= questions; seed++) {
-            List<Fault> faults = Stream.generate(() -> draw(lab, random))
-                    .limit(1 + random.nextInt(4))
-                    .toList();
+            int count = seed == 1 ? FAULTS_OF_LONG_STORY : 1 + random.nextInt(4);
+            List<Fault> faults =
+                    Stream.generate(() -> draw(lab, random)).limit(count).toList();
             String options = faults.stream().map(Fault::option).collect(Collectors.joining(" "));
             String command = "run " + lab.command + " " + options + " --brief --seed " + seed;
 
-            Shell.Said said = Shell.in(directory).with("COLUMNS", "400").run(command.split(" ", -1));
+            Shell.Said said = Shell.in(directory).with("COLUMNS", "600").run(command.split(" ", -1));
 
             String context = command + "\n" + said.err() + said.out();
             List<String> rows = said.out().lines().toList();

@@ -114,7 +114,10 @@ class CauseSearchTest {
     /** A check "after crash" is untested in every run without a crash, which must not excuse the loss. */
     @Test
     void blamesTheLossIfThereWasNoLeaderToCrash() {
-        assertEquals(List.of("network.loss"), faults(json("run raft-leader-crash --loss 60%"), "enough"));
+        JsonNode run = json("run raft-leader-crash --loss 60%");
+
+        assertEquals(List.of("network.loss"), faults(run, "enough"));
+        assertEquals(List.of(), faults(run, "others"));
     }
 
     @Test
