@@ -37,7 +37,7 @@ import org.apache.commons.math3.special.Erf;
 /** The format of {@code network:}. */
 final class NetworkFormat {
 
-    private static final Scalar<Duration> TIME = ValueTypes.atMost(ValueTypes.DURATION, "1h");
+    private static final Scalar<Duration> TIME = ValueTypes.atMost(ValueTypes.LATENCY, "1h");
 
     private static final Parameter<Duration> VALUE = Parameter.of("value", TIME, "the latency of every message");
     private static final Parameter<Duration> MIN = Parameter.of("min", TIME, "the shortest latency");

@@ -28,15 +28,9 @@ public final class Quantity {
             .omitEmptyStrings()
             .withKeyValueSeparator(Splitter.on(' ').limit(2));
 
-    public static final Quantity DURATION = new Quantity(
-            "a duration",
-            "250ms",
-            "ns 1, us 1000, ms 1000000, s 1000000000, min 60000000000, h 3600000000000",
-            "s",
-            "m ms or min, sec s, secs s, second s, seconds s, msec ms, millis ms, usec us, \u00b5s us, \u03bcs us,"
-                    + " mins min, minute min, minutes min, hr h, hour h, hours h",
-            "292 years",
-            Units::duration);
+    public static final Quantity DURATION = duration("s");
+
+    static final Quantity LATENCY = duration("ms");
 
     static final Quantity SIZE = new Quantity(
             "a size",
@@ -101,6 +95,18 @@ public final class Quantity {
                 meant -> ImmutableList.copyOf(Splitter.on(" or ").split(meant))));
         this.most = most;
         this.text = text;
+    }
+
+    private static Quantity duration(String usualUnit) {
+        return new Quantity(
+                "a duration",
+                "250ms",
+                "ns 1, us 1000, ms 1000000, s 1000000000, min 60000000000, h 3600000000000",
+                usualUnit,
+                "m ms or min, sec s, secs s, second s, seconds s, msec ms, millis ms, usec us, \u00b5s us, \u03bcs us,"
+                        + " mins min, minute min, minutes min, hr h, hour h, hours h",
+                "292 years",
+                Units::duration);
     }
 
     /** The name with its article and an example. */

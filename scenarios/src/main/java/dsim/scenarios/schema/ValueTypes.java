@@ -41,6 +41,12 @@ public final class ValueTypes {
             Json.text(Quantity.DURATION.pattern(false)),
             text -> Duration.ofNanos(Quantity.DURATION.parse(text, false)));
 
+    /** A duration for which a number without a unit probably means milliseconds. */
+    public static final Scalar<Duration> LATENCY = new Scalar<>(
+            Quantity.LATENCY.name(),
+            Json.text(Quantity.LATENCY.pattern(false)),
+            text -> Duration.ofNanos(Quantity.LATENCY.parse(text, false)));
+
     /** Durations that may be negative, such as {@code -50ms}. */
     public static final Scalar<Duration> SIGNED_DURATION = new Scalar<>(
             Quantity.DURATION.name(),

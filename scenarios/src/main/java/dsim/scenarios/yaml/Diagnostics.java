@@ -12,6 +12,7 @@ public final class Diagnostics {
 
     private final List<Source> origins = new ArrayList<>();
     private final Set<Diagnostic> problems = new LinkedHashSet<>();
+    private final Set<Diagnostic> mistakes = new LinkedHashSet<>();
     private final Set<Diagnostic> warnings = new LinkedHashSet<>();
 
     /** Sources are reported in the order in which they are added here. */
@@ -19,8 +20,12 @@ public final class Diagnostics {
         origins.add(origin);
     }
 
+    /** Reports a mistake once, even if the keys that share it through a YAML alias suggest different corrections. */
     public void problem(SourceRange place, String sentence) {
-        problems.add(new Diagnostic(place, ended(sentence)));
+        String withoutSuggestion = sentence.replaceFirst(" Did you mean .*", "");
+        if (mistakes.add(new Diagnostic(place, withoutSuggestion))) {
+            problems.add(new Diagnostic(place, ended(sentence)));
+        }
     }
 
     /** Reports values of a mapping that do not fit together. */

@@ -2,6 +2,7 @@ package dsim.scenarios.yaml;
 
 import com.google.common.collect.ImmutableList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ public final class Suggestions {
 
     private static final int LISTED = 12;
     private static final int SHORT = 4;
+    private static final int LONG = 9;
 
     private Suggestions() {}
 
@@ -31,6 +33,28 @@ public final class Suggestions {
             }
         }
         return nearest;
+    }
+
+    /**
+     * The known option of which an unknown option is a typing error. People often guess options, and a guessed word should not lead to an
+     * unrelated option. So the first letter must be right, and only a long name may contain two errors.
+     */
+    public static Optional<String> toOption(String option, Collection<String> known) {
+        String written = optionName(option);
+        return known.stream()
+                .filter(candidate -> isTypingError(written, optionName(candidate)))
+                .min(Comparator.comparingInt(candidate -> distance(written, optionName(candidate), Integer.MAX_VALUE)));
+    }
+
+    private static String optionName(String option) {
+        return option.toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("^-+", "");
+    }
+
+    private static boolean isTypingError(String written, String name) {
+        int errorsMax = written.length() >= LONG ? 2 : 1;
+        return written.length() > 1
+                && name.startsWith(written.substring(0, 1))
+                && distance(written, name, errorsMax + 1) <= errorsMax;
     }
 
     /** {@code Did you mean 'network'?}, or a list of the known words. */

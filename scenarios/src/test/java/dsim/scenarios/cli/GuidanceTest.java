@@ -37,11 +37,31 @@ class GuidanceTest {
         "replay saved --follow p3, --node",
         "run bully-leader-crash --partition p1@5s --heal 20s, +DURATION",
         "run bully-leader-crash --from 3s --bogus, --bogus",
+        "run ring --latency 300, 300ms?",
+        "run ring --set network.latency=300, 300ms?",
+        "run ring --until 300, 300s?",
         "measure chord, sweep chord-lab",
         "compare a b, dsim diff a b"
     })
     void aGuessedWordLeadsToTheRealWord(String command, String hint) {
         dsim(command).assertSays(2, hint);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run arbitrage --amount 1000, false",
+        "measure elections --case best, false",
+        "run ring --mode fast, false",
+        "run chord --key mango, false",
+        "run ring --latnecy 1s, true",
+        "run ring -seed 1, true",
+        "run ring --anser-witin 1s, true"
+    })
+    void onlyATypingErrorIsCorrected(String command, boolean isTypingError) {
+        Shell.Said said = dsim(command);
+
+        assertEquals(2, said.exitCode());
+        assertEquals(isTypingError, said.complaints().contains("Did you mean"), said.err());
     }
 
     @Test

@@ -148,7 +148,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
 
     private static String unknownOptions(List<String> unknown, Collection<String> known) {
         List<String> nearest = unknown.stream()
-                .flatMap(option -> Suggestions.to(option, known).stream())
+                .flatMap(option -> Suggestions.toOption(option, known).stream())
                 .toList();
         return named(unknown)
                 + (nearest.size() == unknown.size()
