@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.option.Spellings;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,38 @@ class GuidanceTest {
 
         assertEquals(2, said.exitCode());
         assertEquals(isTypingError, said.complaints().contains("Did you mean"), said.err());
+    }
+
+    @Test
+    void aParameterOfSeveralAlgorithmsIsSetInAllGroups() {
+        JsonNode expected = json("run bully --set nodes.gcd.params.dialect=f25 --set nodes.student.params.dialect=f25");
+
+        JsonNode actual = json("run bully --dialect f25");
+
+        assertEquals(expected.required("digest"), actual.get("digest"));
+        assertEquals(expected.required("overrides"), actual.get("overrides"));
+        dsim("run bully --dialect f25").assertSays(0, "groups gcd, student");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "live gcd localhost 23600, live gcd localhost:23600",
+        "live gcd --dialect f24 ::1 23600, live gcd --dialect f24 [::1]:23600",
+        "live bully localhost 23600 --nodes 2, live bully localhost:23600 --nodes 2",
+        "live arbitrage localhost 50403, live arbitrage localhost:50403",
+        "live bitcoin 127.0.0.1 8333, live bitcoin 127.0.0.1:8333",
+        "live cristian localhost 8011, live cristian localhost:8011",
+        "live berkeley localhost 8080, live berkeley localhost:8080",
+        "live uppercase localhost 12000 42, live uppercase localhost:12000 42",
+        "live chord-put localhost 7001 apple 5, live chord-put localhost:7001 apple 5",
+        "live chord-get localhost:7001 5, live chord-get localhost:7001 5",
+        "live run ring 5, live run ring 5"
+    })
+    void aHostAndAPortAreOneAddress(String given, String meant) {
+        Console console = Shell.in(directory).console();
+        ImmutableList<String> words = ImmutableList.copyOf(given.split(" ", -1));
+
+        assertEquals(meant, String.join(" ", Spellings.prepare(console, Main.commandLine(console, words), words)));
     }
 
     @Test

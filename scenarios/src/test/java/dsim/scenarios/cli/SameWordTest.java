@@ -109,7 +109,6 @@ class SameWordTest {
             strings = {
                 "run saved --duplicate 10% --jitter 50ms",
                 "run saved --tries 2 --delay 1ms --seeds 1..2",
-                "run saved --dialect own",
                 "run saved --set loss=1% --set tries=2",
                 "replay saved --loss 0% --tries 2",
                 "replay saved --at 1s"

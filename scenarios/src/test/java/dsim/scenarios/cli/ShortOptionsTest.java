@@ -135,7 +135,6 @@ class ShortOptionsTest {
         "run gcd-birthday-election --crash 5s, 1",
         "run bully-leader-crash --pause p3@30s+1s, 1",
         "run bully-leader-crash --crash p3@30s --restart p3@31s, 1",
-        "run uppercase-datagram-lost --transport tcp, 1"
     })
     void eachSuggestedCommandPasses(String guess, int choices) {
         List<String> commands = suggestions(guess);

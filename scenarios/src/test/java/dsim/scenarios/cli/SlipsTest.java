@@ -76,7 +76,6 @@ class SlipsTest {
         "run lab, dsim run lab/first.yaml",
         "bully-leader-crash --seed 7, dsim run bully-leader-crash --seed 7",
         "live raft-leader-crash, dsim live run raft-leader-crash",
-        "live bully localhost 23600 --nodes 2, dsim live bully localhost:23600 --nodes 2",
         "run bully-leader-crash --seeds 1..10, dsim sweep bully-leader-crash --seeds 1..10",
         "run bully-leader-crash --json out.json, dsim run bully-leader-crash --json > out.json",
         "measure bully, dsim measure elections",

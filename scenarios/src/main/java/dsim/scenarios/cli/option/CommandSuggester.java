@@ -47,7 +47,7 @@ final class CommandSuggester {
 
             case "dsim measure" -> valuesToFit().or(this::study);
 
-            default -> redirection().or(this::joinedAddress);
+            default -> redirection();
         };
     }
 
@@ -98,16 +98,6 @@ final class CommandSuggester {
     private Optional<String> redirection() {
         return previous().equals("--json") && word.endsWith(".json")
                 ? replacing(at, at + 1).map(line -> line + " > " + new Command(ImmutableList.of(word)))
-                : Optional.empty();
-    }
-
-    /** For {@code live bully localhost 23600}, as the programs of a course are called. */
-    private Optional<String> joinedAddress() {
-        return at == 3
-                        && arguments.get(0).equals("live")
-                        && word.matches("[0-9]{1,5}")
-                        && previous().matches("\\w[\\w.-]*")
-                ? replacing(at - 1, at + 1, previous() + ":" + word)
                 : Optional.empty();
     }
 }

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
-import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.request.Setting;
@@ -14,7 +13,6 @@ import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.ValueList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,7 +29,12 @@ final class ParameterOptions {
     private static final ImmutableMap<String, String> TRANSPORTS = ImmutableMap.of("tcp", "stream", "udp", "datagram");
 
     /** The parameter in one group. */
-    private record Place(String algorithm, String path, ParamOption parameter) {}
+    private record Place(String algorithm, String group, ParamOption parameter) {
+
+        String path() {
+            return "nodes." + group + ".params." + parameter.name();
+        }
+    }
 
     private final Console console;
     private final Tree.Mapping scenario;
@@ -84,17 +87,13 @@ final class ParameterOptions {
         return scenario.mappingsIn("nodes").entrySet().stream()
                 .flatMap(group -> group.getValue().text("run").flatMap(console.algorithms()::algorithm).stream()
                         .flatMap(algorithm -> ParamOption.of(algorithm.config()).stream()
-                                .map(parameter -> new Place(
-                                        algorithm.name(),
-                                        "nodes." + group.getKey() + ".params." + parameter.name(),
-                                        parameter))));
+                                .map(parameter -> new Place(algorithm.name(), group.getKey(), parameter))));
     }
 
     /**
      * Reads the options of a command.
      *
      * @throws UnmatchedArgumentException with all options that are no parameters
-     * @throws UsageException if several algorithms have a parameter
      */
     List<Setting> read(CommandLine command, boolean isSweep) {
         List<OptionSpec> given = new ArrayList<>(givenTo(command));
@@ -110,8 +109,7 @@ final class ParameterOptions {
         if (!unknown.isEmpty()) {
             throw new UnmatchedArgumentException(command, unknown);
         }
-        refuseAmbiguous(
-                given.stream().filter(option -> algorithms(option).size() > 1).toList());
+        given.stream().filter(option -> algorithms(option).size() > 1).forEach(this::reportGroups);
         return given.stream().map(option -> setting(option, isSweep)).toList();
     }
 
@@ -138,33 +136,14 @@ final class ParameterOptions {
         return console.inputs().arguments().contains(name) ? List.of(name, value) : List.of(name + "=" + value);
     }
 
-    /** A client and its server must often agree, so the suggested command sets the parameters in all algorithms. */
-    private void refuseAmbiguous(List<OptionSpec> ambiguous) {
-        if (ambiguous.isEmpty()) {
-            return;
-        }
-        List<String> words = new ArrayList<>(console.inputs().arguments());
-        ImmutableList.Builder<String> lines = ImmutableList.builder();
-        for (OptionSpec option : ambiguous) {
-            Spellings.replace(words, written(option), longForm(option, any -> true));
-            algorithms(option)
-                    .forEach(algorithm ->
-                            lines.add("for " + algorithm + ": " + new Command(longForm(option, algorithm::equals))));
-        }
-        throw new UsageException(
-                "several algorithms have " + String.join(" and ", Lists.transform(ambiguous, OptionSpec::longestName))
-                        + ". Choose one, or use the command for all:",
-                lines.add(console.call().with(ImmutableList.copyOf(words)).toString())
-                        .build());
-    }
-
-    private ImmutableList<String> longForm(OptionSpec option, Predicate<String> isAlgorithm) {
-        List<String> words = placesOf(option).stream()
-                .filter(place -> isAlgorithm.test(place.algorithm()))
-                .flatMap(place -> Stream.of(
-                        "--set", place.path() + "=" + yaml(place.parameter(), text(option, place.parameter()))))
-                .toList();
-        return ImmutableList.copyOf(ChangeOptions.asChange(option.command(), words));
+    /** A client and its server must often agree, so an option sets its parameter in all algorithms. The user may have meant only one. */
+    private void reportGroups(OptionSpec option) {
+        List<Place> places = placesOf(option);
+        List<String> forOneGroup = ChangeOptions.asChange(
+                option.command(), List.of(Edit.SET, places.get(0).path() + "=VALUE"));
+        console.report(option.longestName() + " applies to the groups "
+                + String.join(", ", Lists.transform(places, Place::group)) + ". To change only one group, write "
+                + String.join(" ", forOneGroup));
     }
 
     private Setting setting(OptionSpec option, boolean isSweep) {

@@ -1,11 +1,11 @@
 package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.net.InetAddresses;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.request.Resolver;
 import java.io.File;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,11 +37,14 @@ public final class Spellings {
             command = Objects.requireNonNull(command.subcommands().get(words.get(first++)))
                     .getCommandSpec();
         }
-        boolean hasScenario = false;
+        boolean hasArgument = false;
         for (int i = first; i < words.size() && !words.get(i).equals("--"); i++) {
             String word = words.get(i);
             if (!word.startsWith("--")) {
-                hasScenario = true;
+                if (!hasArgument && beginsWithAddress(command)) {
+                    joinHostAndPort(words, i);
+                }
+                hasArgument = true;
                 continue;
             }
             String name = meaning(command, nameOf(word));
@@ -52,7 +55,7 @@ public final class Spellings {
             boolean mayBeParameter =
                     has(command, name) ? PlacementOptions.has(command.findOption(name)) : ChangeOptions.areIn(command);
             if (mayBeParameter) {
-                boolean hasValue = isAttached || mayTakeNext && (hasScenario || !isOnlyScenario(console, words, i + 1));
+                boolean hasValue = isAttached || mayTakeNext && (hasArgument || !isOnlyScenario(console, words, i + 1));
                 if (!has(command, name)) {
                     ParameterOptions.declare(command, name, hasValue);
                 } else if (!hasValue) {
@@ -69,11 +72,21 @@ public final class Spellings {
         return ImmutableList.copyOf(words);
     }
 
-    /** Replaces the first occurrence of some words in a command line. */
-    static void replace(List<String> words, List<String> old, List<String> replacement) {
-        int at = Collections.indexOfSubList(words, old);
-        words.subList(at, at + old.size()).clear();
-        words.addAll(at, replacement);
+    /** Turns {@code localhost 23600}, as the programs of a course take it, into {@code localhost:23600}. */
+    private static void joinHostAndPort(List<String> words, int at) {
+        String host = words.get(at);
+        boolean isIpv6 = host.contains(":") && InetAddresses.isInetAddress(host);
+        boolean isHost = isIpv6 || host.matches("\\w[\\w.-]*|\\[.+]");
+        if (isHost && at + 1 < words.size() && words.get(at + 1).matches("[0-9]{1,5}")) {
+            String port = words.remove(at + 1);
+            words.set(at, (isIpv6 ? "[" + host + "]" : host) + ":" + port);
+        }
+    }
+
+    private static boolean beginsWithAddress(CommandSpec command) {
+        return command.positionalParameters().stream()
+                .anyMatch(argument ->
+                        argument.index().contains(0) && argument.paramLabel().contains("HOST"));
     }
 
     /** Removes the first use of an option with a suitable value from a command line, and returns that value. */
