@@ -12,9 +12,11 @@ import dsim.scenarios.cli.HelpIndex.Sort;
 import dsim.scenarios.cli.HelpIndex.Word;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.option.LabHelp;
 import dsim.scenarios.compile.ScenarioKey;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.registry.Lab;
 import dsim.scenarios.request.RecordingSource;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -65,11 +68,14 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PlainText page = new PlainText(console.screen().width());
-        if (console.algorithms().scenarios().has(name)) {
+        Optional<Lab> lab = lab();
+        String scenario = lab.map(Lab::scenario).orElse(name);
+        if (console.algorithms().scenarios().has(scenario) && !isShortOfSpace()) {
             explainScenario(
                     page,
-                    "a scenario",
-                    new String(console.algorithms().scenarios().read(name + ".yaml"), StandardCharsets.UTF_8));
+                    scenario,
+                    scenario.equals(name) ? "a scenario" : "a lab, with the scenario " + scenario,
+                    new String(console.algorithms().scenarios().read(scenario + ".yaml"), StandardCharsets.UTF_8));
         }
         words().filter(word -> word.name().equals(name)).forEach(word -> explain(page, word));
         explainKeys(page);
@@ -82,13 +88,26 @@ final class ExplainCommand implements Callable<Integer> {
         if (page.isEmpty()
                 && Resolver.kindOf(console, name).isSavedRun()
                 && resolver.scenario(name).source() instanceof SavedSource saved) {
-            explainScenario(page, "a saved run of " + saved.scenario().name(), saved.yaml());
+            explainScenario(page, name, "a saved run of " + saved.scenario().name(), saved.yaml());
         }
         if (page.isEmpty()) {
             throw new UsageException("unknown name '" + name + "'. " + AlgorithmRegistry.hint(name, known()));
         }
+        lab.ifPresent(found -> LabHelp.addExperiments(page.gap(), console, found));
         console.out().print(page);
         return ExitCode.OK;
+    }
+
+    /** The lab that the name means. As in {@code run}, a user's own file or saved run wins over a lab's short name. */
+    private Optional<Lab> lab() {
+        return Lab.withNameOrScenario(name).filter(lab -> Resolver.kindOf(console, name) == Resolver.Kind.SHIPPED);
+    }
+
+    /** Whether a lab and an algorithm of the same name have to share one screen. */
+    private boolean isShortOfSpace() {
+        return console.screen().isBrief()
+                && lab().isPresent()
+                && console.algorithms().names().contains(name);
     }
 
     /** Explains a value of parameters, such as {@code top-half}, by the parameters that list it. */
@@ -139,14 +158,15 @@ final class ExplainCommand implements Callable<Integer> {
     private ImmutableSet<String> known() throws IOException {
         return Streams.concat(
                         console.algorithms().scenarios().names().stream(),
+                        Lab.ALL.stream().map(Lab::name),
                         Glossary.terms().keySet().stream(),
                         words().map(Word::name),
                         keys.get().stream().map(ScenarioKey::name))
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    private void explainScenario(PlainText page, String kind, String yaml) {
-        Request request = resolver.scenario(name).unchanged();
+    private void explainScenario(PlainText page, String argument, String kind, String yaml) {
+        Request request = resolver.scenario(argument).unchanged();
         Scenario scenario = request.read().orThrow();
         page.line(name + " is " + kind + ".");
         page.gap();
@@ -164,11 +184,13 @@ final class ExplainCommand implements Callable<Integer> {
             yaml.lines().forEach(line -> page.line("    " + line));
         }
         page.gap()
-                .rows("next", ImmutableList.of(console.call().with("run", name).toString()))
+                .rows(
+                        "next",
+                        ImmutableList.of(console.call().with("run", argument).toString()))
                 .rows(
                         "to edit",
                         ImmutableList.of(console.call()
-                                .with("export", name, "--format", "scenario", "--out", "mine.yaml")
+                                .with("export", argument, "--format", "scenario", "--out", "mine.yaml")
                                 .toString()));
         page.paragraph("more", console.screen().isBrief() ? "--details prints the scenario's file" : "");
     }
@@ -190,6 +212,10 @@ final class ExplainCommand implements Callable<Integer> {
         }
         if (word.sort() == Sort.ALGORITHM) {
             explainOwn(page, "parameter", Sort.PARAMETER);
+            if (isShortOfSpace()) {
+                page.paragraph("more", "--details adds checks, metrics, messages and the lab's scenario");
+                return;
+            }
             explainOwn(page, "action", Sort.ACTION);
             explainOwn(page, "role", Sort.ROLE);
             explainOwn(page, "check", Sort.CHECK);

@@ -64,6 +64,12 @@ public record Lab(
         return ALL.stream().filter(lab -> lab.name.equals(name)).findFirst();
     }
 
+    public static Optional<Lab> withNameOrScenario(String word) {
+        return ALL.stream()
+                .filter(lab -> lab.name.equals(word) || lab.scenario.equals(word))
+                .findFirst();
+    }
+
     private static Lab lab(
             String title, String name, String scenario, String topic, String metric, String... exercises) {
         return new Lab(title, name, scenario, topic, metric, ImmutableList.copyOf(exercises));

@@ -100,6 +100,7 @@ class CommandsTest {
 
         Optional<String> wide = said.out()
                 .lines()
+                .filter(text -> !text.startsWith("    dsim run ")) // a command stays whole, for pasting
                 .filter(text -> text.codePointCount(0, text.length()) > PlainText.WIDTH)
                 .findFirst();
         assertEquals(Optional.empty(), wide);

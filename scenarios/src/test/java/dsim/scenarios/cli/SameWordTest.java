@@ -133,6 +133,6 @@ class SameWordTest {
         Shell.Said said = dsim(command + " --duplicate 10% --xyzzy=3");
 
         said.assertSays(ExitCode.USAGE, "'--duplicate', '--xyzzy'");
-        assertFalse(said.err().contains("\n  dsim "), said.err());
+        assertFalse(said.err().contains("\n  dsim ") || said.err().contains("10%"), said.err());
     }
 }

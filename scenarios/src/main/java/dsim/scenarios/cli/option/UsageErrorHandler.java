@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.registry.Lab;
@@ -88,17 +89,42 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         } else if (unknown.equals(List.of("--svg")) && spec.qualifiedName().matches("dsim (run|replay)")) {
             return console.refuse(new UsageException(named(unknown) + ". Try:", animation(spec)));
         }
+        return refuseOptions(command, unknown);
+    }
+
+    /** Offers the first help that exists: a mended command, a corrected spelling, a lab's experiments, or all options. */
+    private int refuseOptions(CommandLine command, List<String> unknown) {
         Optional<OptionSuggester> suggester = OptionSuggester.of(console, command.getCommandSpec());
         List<String> parameters = suggester
                 .filter(any -> ChangeOptions.areIn(command.getCommandSpec()))
                 .map(OptionSuggester::parameters)
                 .orElse(List.of());
-        return refuse(
-                command,
-                unknownOptions(unknown, ImmutableSet.copyOf(Iterables.concat(options(command), parameters))),
-                suggester
-                        .filter(any -> unknown.stream().allMatch(option -> option.matches("--.+")))
-                        .flatMap(each -> mended(each, command.getCommandSpec(), unknown)));
+        Optional<String> remedy = suggester
+                .filter(any -> unknown.stream().allMatch(option -> option.matches("--.+")))
+                .flatMap(each -> mended(each, command.getCommandSpec(), unknown));
+        if (remedy.isPresent()) {
+            return refuse(command, named(unknown), remedy);
+        }
+        ImmutableSet<String> known = ImmutableSet.copyOf(Iterables.concat(options(command), parameters));
+        List<String> nearest = unknown.stream()
+                .flatMap(option -> Suggestions.toOption(option, known).stream())
+                .toList();
+        if (nearest.size() == unknown.size()) {
+            return refuse(
+                    command,
+                    named(unknown) + ". Did you mean '" + String.join("', '", nearest) + "'?",
+                    Optional.empty());
+        }
+        Optional<Lab> lab = LabHelp.labOf(console, command.getCommandSpec());
+        if (lab.isEmpty()) {
+            return refuse(command, named(unknown) + ". Available: " + String.join(", ", known), Optional.empty());
+        }
+        int exitCode = console.refuse(named(unknown));
+        PlainText page = LabHelp.addExperiments(new PlainText(console.screen().width()), console, lab.get());
+        console.err()
+                .print(page.line("For all options: "
+                        + console.call().with("run", lab.get().scenario(), "--help")));
+        return exitCode;
     }
 
     /** The commands that write a run as an SVG file. {@code export} takes few changes, so a changed run is saved first. */
@@ -144,16 +170,6 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         return suggester
                 .mend(meant, arguments)
                 .map(words -> console.call().with(SingleSeed.asCount(words)).toString());
-    }
-
-    private static String unknownOptions(List<String> unknown, Collection<String> known) {
-        List<String> nearest = unknown.stream()
-                .flatMap(option -> Suggestions.toOption(option, known).stream())
-                .toList();
-        return named(unknown)
-                + (nearest.size() == unknown.size()
-                        ? ". Did you mean '" + String.join("', '", nearest) + "'?"
-                        : ". Available: " + String.join(", ", known));
     }
 
     private static String named(List<String> unknown) {
