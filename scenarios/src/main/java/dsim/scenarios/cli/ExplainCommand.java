@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         description = {
             "Explains a word of a scenario or a report.",
-            "It may be a key, a term, a saved run, a scenario, an algorithm, a check or a metric."
+            "It may be a key, a term, a lab, a saved run, a scenario, an algorithm, a check or a metric."
         },
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
@@ -55,7 +55,10 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "Name to explain, such as bully-leader-crash, bully or at-most-one-leader.")
+            arity = "1..*",
+            description = "Name to explain, such as bully-leader-crash, bully or merkle root.")
+    private List<String> nameParts = new ArrayList<>();
+
     private String name = "";
 
     ExplainCommand(Console console) {
@@ -68,6 +71,12 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PlainText page = new PlainText(console.screen().width());
+        name = String.join(" ", nameParts);
+        String hyphenated = String.join("-", nameParts);
+        if (nameParts.size() > 1 && Glossary.meaningOf(name).isEmpty() && known().contains(hyphenated)) {
+            name = hyphenated;
+        }
+        Optional<String> meaning = Glossary.meaningOf(name);
         Optional<Lab> lab = lab();
         String scenario = lab.map(Lab::scenario).orElse(name);
         if (console.algorithms().scenarios().has(scenario) && !isShortOfSpace()) {
@@ -79,10 +88,7 @@ final class ExplainCommand implements Callable<Integer> {
         }
         words().filter(word -> word.name().equals(name)).forEach(word -> explain(page, word));
         explainKeys(page);
-        Glossary.meaningOf(name)
-                .ifPresent(meaning ->
-                        page.line(name + " is a word of the reports.").paragraph("meaning", meaning));
-        if (page.isEmpty()) {
+        if (page.isEmpty() && meaning.isEmpty()) {
             explainValue(page);
         }
         if (page.isEmpty()
@@ -90,10 +96,14 @@ final class ExplainCommand implements Callable<Integer> {
                 && resolver.scenario(name).source() instanceof SavedSource saved) {
             explainScenario(page, name, "a saved run of " + saved.scenario().name(), saved.yaml());
         }
-        if (page.isEmpty()) {
+        if (page.isEmpty() && meaning.isEmpty()) {
             throw new UsageException("unknown name '" + name + "'. " + AlgorithmRegistry.hint(name, known()));
         }
         lab.ifPresent(found -> LabHelp.addExperiments(page.gap(), console, found));
+        PlainText definition = new PlainText();
+        meaning.ifPresent(text ->
+                PlainText.wrapped(name + ": " + text, console.screen().width()).forEach(definition::line));
+        console.out().print(definition);
         console.out().print(page);
         return ExitCode.OK;
     }

@@ -64,6 +64,22 @@ class ExplainTest {
         Shell.in(directory).run("explain", word).assertSays(0, Glossary.terms().get(term));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "RTT, request",
+        "merkle root, transactions",
+        "target, hash",
+        "negative cycle, weights",
+        "bully, ELECTION",
+        "leader agreed, check"
+    })
+    void beginsWithTheMeaningInALabAndNeedsNoQuotes(String term, String partOfMeaning) {
+        Shell.Said said = Shell.in(directory).run(("explain " + term).split(" ", -1));
+
+        said.assertSays(0);
+        assertTrue(said.out().lines().findFirst().orElseThrow().contains(partOfMeaning), said.out());
+    }
+
     @Test
     void knowsAKeyByItsPath() {
         Shell shell = Shell.in(directory);
