@@ -78,8 +78,10 @@ final class ExplainCommand implements Callable<Integer> {
         }
         Optional<String> meaning = Glossary.meaningOf(name);
         Optional<Lab> lab = lab();
-        String scenario = lab.map(Lab::scenario).orElse(name);
-        if (console.algorithms().scenarios().has(scenario) && !isShortOfSpace()) {
+        String scenario = console.algorithms().names().contains(name)
+                ? name
+                : lab.map(Lab::scenario).orElse(name);
+        if (console.algorithms().scenarios().has(scenario)) {
             explainScenario(
                     page,
                     scenario,
@@ -111,13 +113,6 @@ final class ExplainCommand implements Callable<Integer> {
     /** The lab that the name means. As in {@code run}, a user's own file or saved run wins over a lab's short name. */
     private Optional<Lab> lab() {
         return Lab.withNameOrScenario(name).filter(lab -> Resolver.kindOf(console, name) == Resolver.Kind.SHIPPED);
-    }
-
-    /** Whether a lab and an algorithm of the same name have to share one screen. */
-    private boolean isShortOfSpace() {
-        return console.screen().isBrief()
-                && lab().isPresent()
-                && console.algorithms().names().contains(name);
     }
 
     /** Explains a value of parameters, such as {@code top-half}, by the parameters that list it. */
@@ -222,8 +217,8 @@ final class ExplainCommand implements Callable<Integer> {
         }
         if (word.sort() == Sort.ALGORITHM) {
             explainOwn(page, "parameter", Sort.PARAMETER);
-            if (isShortOfSpace()) {
-                page.paragraph("more", "--details adds checks, metrics, messages and the lab's scenario");
+            if (console.screen().isBrief() && lab().isPresent()) { // the experiments need the space
+                page.paragraph("more", "--details adds checks, metrics, messages and assumptions");
                 return;
             }
             explainOwn(page, "action", Sort.ACTION);

@@ -53,8 +53,7 @@ public record Experiment(String question, String options) {
                             new Experiment("Which way does a lookup take in a smaller ring?", "--nodes 8"),
                             new Experiment("Does a value survive the crash of its owner?", "--crash n6@60s"),
                             new Experiment("Do more successors shorten a lookup?", "--successors 8"),
-                            new Experiment(
-                                    "Who owns the keys if I choose the identifiers?", "--nodes 4 --ids 3,70,140,200"))
+                            new Experiment("Can I store a value of my own?", "--set workload[0].value=ripe"))
                     .putAll(
                             "bitcoin",
                             new Experiment("Which block belongs to my student number?", "--su-id 4100200"),

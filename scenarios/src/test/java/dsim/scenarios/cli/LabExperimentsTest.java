@@ -56,7 +56,7 @@ class LabExperimentsTest {
                     shows("n1 (191) → n4 (1) → n6 (78)"),
                     shows("apple (64) red n9"),
                     shows("n9 (82) → n14 (214) → n6 (78)"),
-                    shows("apple (64) red n2 (70)"))
+                    shows("apple (64) ripe"))
             .putAll(
                     "bitcoin",
                     shows("block 200"),
