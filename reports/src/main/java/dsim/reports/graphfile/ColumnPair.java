@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The evidence that two columns contain the same nodes. Small weights, rounds and ids also share values with numbered nodes. But they
@@ -73,6 +74,39 @@ final class ColumnPair {
 
     boolean hasNames() {
         return !left.isNumeric() && !right.isNumeric();
+    }
+
+    boolean hasHubs() {
+        return left.hasHubs() || right.hasHubs();
+    }
+
+    /** Whether both columns look like unrelated random numbers. */
+    boolean isRandom() {
+        return left.isRandom() && right.isRandom() && hasManyLoops();
+    }
+
+    /** Whether only this pair never links a node to itself. */
+    boolean avoidsLoopsUnlike(ColumnPair other) {
+        return loops == 0 && other.loops > 0;
+    }
+
+    /** Whether a column repeats its numbers as evenly as ids or rounds do, and now and then equals the other column. */
+    boolean hasCounter() {
+        return loops > 0 && Stream.of(left, right).anyMatch(column -> !column.isRandom() && !column.hasHubs());
+    }
+
+    /** Whether the lower number is always in the same column, as in many lists of undirected edges. */
+    boolean isOrdered() {
+        return left.isNumeric()
+                && right.isNumeric()
+                && rows().mapToDouble(row -> Math.signum(left.numberIn(row) - right.numberIn(row)))
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    boolean hasLoops() {
+        return loops > 0;
     }
 
     int fewestValues() {

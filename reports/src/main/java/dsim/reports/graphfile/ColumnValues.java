@@ -19,6 +19,9 @@ final class ColumnValues {
     /** A column with at most so many different values may contain labels or ratings. */
     static final int LABELS_MAX = 10;
 
+    /** Chance seldom moves a count by more than so many standard deviations. */
+    private static final double DEVIATIONS_MAX = 4;
+
     final int index;
     final String name;
     final List<String> cells;
@@ -46,6 +49,11 @@ final class ColumnValues {
         return values.elementSet().size();
     }
 
+    /** The value of a numeric column in a row; NaN if the value is missing. */
+    double numberIn(int row) {
+        return Cells.isMissing(cells.get(row)) ? Double.NaN : Double.parseDouble(cells.get(row));
+    }
+
     boolean isNumeric() {
         return numbers.length > 0;
     }
@@ -55,9 +63,37 @@ final class ColumnValues {
         return distinct() == cells.size();
     }
 
+    /** Whether the numbers repeat as often as the rolls of a die do. */
+    boolean isRandom() {
+        return isNumeric() && Math.abs(excessRepeats()) <= DEVIATIONS_MAX;
+    }
+
+    /** Whether some numbers are far more frequent than others. */
+    boolean hasHubs() {
+        return isNumeric() && excessRepeats() > DEVIATIONS_MAX;
+    }
+
+    /** By how many standard deviations the pairs of equal cells outnumber the pairs among random numbers of the same range. */
+    private double excessRepeats() {
+        double range = numbers[numbers.length - 1] - numbers[0] + 1;
+        double expected = pairsAmong(cells.size()) / range;
+        double observed = values.entrySet().stream()
+                .mapToDouble(value -> pairsAmong(value.getCount()))
+                .sum();
+        return (observed - expected) / Math.sqrt(expected);
+    }
+
+    private static double pairsAmong(int count) {
+        return count * (count - 1.0) / 2;
+    }
+
+    static boolean namesAttribute(String name) {
+        return ATTRIBUTE.matcher(Cells.key(name)).matches();
+    }
+
     /** Whether the column describes the edges: by its name, or because it contains times or fractions. */
     boolean isAttribute() {
-        return ATTRIBUTE.matcher(Cells.key(name)).matches()
+        return namesAttribute(name)
                 || values.elementSet().stream()
                         .allMatch(cell -> TIME.matcher(cell).matches())
                 || values.elementSet().stream()

@@ -34,16 +34,18 @@ final class EndsByValues {
 
     /** Examines the columns of a table from a first column on. The header may be the table's first row. */
     EndsByValues(DelimitedTable table, Optional<TableRow> header, int firstColumn) {
+        int usualSize = TableRow.usualSize(table.sample());
+        int width = Math.max(usualSize, header.map(TableRow::width).orElse(0));
         Iterable<TableRow> data = Iterables.skip(table.raggedRows(), header.isPresent() && !table.hasHeader() ? 1 : 0);
-        List<TableRow> rows = ImmutableList.copyOf(
-                Iterables.limit(Iterables.filter(data, row -> row.cells().size() > 2), ROWS_MAX));
+        List<TableRow> rows = ImmutableList.copyOf(Iterables.limit(
+                Iterables.filter(data, row -> row.cells().size() >= Math.min(3, usualSize)), ROWS_MAX));
         this.line = header.orElse(table.sample().get(0)).line();
-        this.columns = IntStream.range(firstColumn, Math.min(COLUMNS_MAX, TableRow.usualSize(table.sample())))
+        this.columns = IntStream.range(firstColumn, Math.min(COLUMNS_MAX, width))
                 .mapToObj(index -> new ColumnValues(
                         index, header.map(names -> names.cell(index)).orElse(""), rows))
                 .toList();
         this.candidates = columns.stream()
-                .filter(column -> !column.isAttribute() && column.distinct() > 1)
+                .filter(column -> !column.isAttribute() && !isIndex(column) && column.distinct() > 1)
                 .toList();
         for (int left = 0; left < candidates.size(); left++) {
             for (ColumnValues right : candidates.subList(left + 1, candidates.size())) {
@@ -54,6 +56,15 @@ final class EndsByValues {
         matches.sort(Comparator.comparing(ColumnPair::isConvincing)
                 .thenComparingInt(pair -> pair.common)
                 .reversed());
+    }
+
+    /** Whether a column only numbers the rows. In a tree, another column refers to these numbers. */
+    private boolean isIndex(ColumnValues column) {
+        return column.name.equalsIgnoreCase("index")
+                && column.isKey()
+                && columns.stream()
+                        .noneMatch(
+                                other -> other.index != column.index && new ColumnPair(column, other).sharesValues());
     }
 
     /** Whether two columns clearly contain the same nodes, so that the table may be an edge list. */
@@ -70,7 +81,10 @@ final class EndsByValues {
     EndColumns choose(Consumer<String> notice) {
         ColumnPair usual = new ColumnPair(columns.get(0), columns.get(1));
         if (candidates.stream().allMatch(usual::contains)) {
-            if (usual.left.isAttribute() || usual.right.isAttribute()) {
+            boolean hasOneEnd = usual.left.isAttribute() != usual.right.isAttribute();
+            if (hasOneEnd && !columns.stream().skip(2).allMatch(ColumnValues::isAttribute)) {
+                throw refusal(usual); // the other end may be an empty column, or the centre of a star
+            } else if (usual.left.isAttribute() || usual.right.isAttribute()) {
                 notice.accept(taken(usual, ""));
             }
             return usual.ends();
@@ -78,19 +92,23 @@ final class EndsByValues {
             throw refusal(usual);
         }
         ColumnPair first = new ColumnPair(candidates.get(0), candidates.get(1));
-        List<ColumnPair> clear = matches.stream()
-                .filter(pair -> isClear(pair, pair.ends().equals(first.ends())))
-                .toList();
+        List<ColumnPair> clear =
+                matches.stream().filter(pair -> isClear(pair, first)).toList();
         if (clear.size() == 1) {
             if (!clear.get(0).ends().equals(usual.ends())) {
                 notice.accept(taken(clear.get(0), ", because they contain the same nodes"));
+            } else if (usual.hasLoops()
+                    && laterColumns()
+                            .anyMatch(column -> column.hasHubs() && column.distinct() > ColumnValues.LABELS_MAX)) {
+                notice.accept(taken(usual, ""));
             }
             return clear.get(0).ends();
         }
         boolean skipsColumns = !first.ends().equals(usual.ends());
         // The skipped columns may be ids that look like times, or the centre of a star.
         boolean maySkipNodes = skipsColumns && (usual.isConvincing() || first.hasKey());
-        if (maySkipNodes || !hasNoRival(first)) {
+        boolean isPlausible = hasNoRival(first) || !skipsColumns && (isWeightedList(first) || isOnlyOrderedPair(first));
+        if (maySkipNodes || !isPlausible) {
             throw refusal(first);
         }
         if (skipsColumns || laterColumns().anyMatch(column -> column.distinct() > ColumnValues.LABELS_MAX)) {
@@ -107,9 +125,34 @@ final class EndsByValues {
         return matches.stream().filter(other -> !other.ends().equals(pair.ends()));
     }
 
-    private boolean isClear(ColumnPair pair, boolean isFirst) {
+    private boolean isClear(ColumnPair pair, ColumnPair first) {
+        boolean isFirst = pair.ends().equals(first.ends());
         boolean fits = isFirst ? pair.coversSameRange() : pair.isConvincing();
-        return fits && rivalsOf(pair).allMatch(rival -> pair.beats(rival, isFirst));
+        boolean missesHubs = pair.isRandom()
+                && candidates.stream().anyMatch(column -> column.hasHubs() && column.distinct() > pair.fewestValues());
+        boolean mayBeSideAndWeight = first.hasSeparateSides()
+                && !pair.right.hasHubs()
+                && Stream.of(first.left, first.right).anyMatch(side -> side.hasHubs() && !pair.contains(side));
+        return fits
+                && !missesHubs
+                && !mayBeSideAndWeight
+                && rivalsOf(pair).allMatch(rival -> pair.beats(rival, isFirst));
+    }
+
+    /** Whether the table has the usual layout {@code u v weight}: the hubs are in the first two columns, and only random numbers follow. */
+    private boolean isWeightedList(ColumnPair first) {
+        return (first.sharesValues() || first.hasSeparateSides())
+                && first.hasHubs()
+                && !first.hasCounter()
+                && laterColumns().allMatch(ColumnValues::isRandom)
+                && rivalsOf(first).noneMatch(rival -> rival.avoidsLoopsUnlike(first));
+    }
+
+    private boolean isOnlyOrderedPair(ColumnPair first) {
+        return first.sharesValues()
+                && !first.isOneToOne()
+                && first.isOrdered()
+                && rivalsOf(first).noneMatch(ColumnPair::isOrdered);
     }
 
     /** Whether no later column can compete with the first two candidates, which need not share any node. */
@@ -124,7 +167,7 @@ final class EndsByValues {
         if (hasFewerValues && column.distinct() <= ColumnValues.LABELS_MAX) {
             return true;
         } else if (!column.isNumeric()) {
-            return hasFewerValues && sides.hasNames();
+            return hasFewerValues && sides.hasNames() && !sides.hasKey();
         }
         boolean isId = column.isKey() && !sides.hasKey() && sides.fewestValues() > ColumnValues.LABELS_MAX;
         boolean mayBeOtherSide = new ColumnPair(sides.right, column).hasSeparateSides();

@@ -1,6 +1,7 @@
 package dsim.reports.graphfile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Joiner;
@@ -20,9 +21,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One graph, written with any further columns in any position, gives its degrees or a refusal, and never other degrees. */
 class FurtherColumnsLawTest {
@@ -33,24 +38,71 @@ class FurtherColumnsLawTest {
 
     @Test
     void neverReadsAnotherGraph() {
-        check(160);
+        assertTrue(refusedAmong(160, false) < 40);
+    }
+
+    /** The sides share no node, so most tables that do not begin with them are refused. */
+    @Test
+    void neverReadsAnotherBipartiteGraph() {
+        assertTrue(refusedAmong(160, true) < 120);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 30, 100, 300, 5000})
+    void readsWeightedListsWithoutAHeader(int heaviest) {
+        Random random = new Random(heaviest);
+        List<Edge> withLoops = Stream.generate(() -> new Edge(popular(200, random), popular(200, random)))
+                .limit(900)
+                .toList();
+        for (List<Edge> edges : List.of(graph(random), withLoops, bipartite(random), sidesFromOne(random))) {
+            String table = edges.stream()
+                    .map(edge -> edge.source() + " " + edge.target() + " " + (1 + random.nextInt(heaviest)))
+                    .collect(Collectors.joining("\n"));
+            String withoutWeights = table.replaceAll("(?m) \\d+$", "");
+
+            assertEquals(
+                    degreesIn(read(withoutWeights).tally()),
+                    degreesIn(read(table).tally()));
+        }
+    }
+
+    @Test
+    void refusesWeightsThatLookLikeTheSideAfterThem() {
+        Random random = new Random(1);
+        String table = sidesFromOne(random).stream()
+                .map(edge -> (1 + random.nextInt(100)) + " " + edge.source() + " " + edge.target())
+                .collect(Collectors.joining("\n"));
+
+        assertThrows(IllegalArgumentException.class, () -> read(table));
+    }
+
+    /** A bipartite graph whose sides are both numbered from 1. */
+    private static List<Edge> sidesFromOne(Random random) {
+        return Stream.generate(() -> new Edge(1 + random.nextInt(90), popular(400, random)))
+                .limit(700)
+                .toList();
+    }
+
+    private static GraphDegrees read(String table) {
+        return GraphFile.read("table.txt", table, true).orElseThrow();
     }
 
     @Test
     @Tag("proof")
     void neverReadsAnotherGraphInManyTables() {
-        check(1000);
+        assertTrue(refusedAmong(1000, false) < 250);
     }
 
-    private static void check(int tables) {
+    /** Checks the law, and returns the number of refused tables. */
+    private static int refusedAmong(int tables, boolean isBipartite) {
         List<String> misread = new ArrayList<>();
         int refused = 0;
         for (int seed = 1; seed <= tables; seed++) {
             Random random = new Random(seed * 1_000_003L);
-            List<Edge> edges = graph(random);
-            String table = table(edges, random);
+            List<Edge> edges = isBipartite ? bipartite(random) : graph(random);
+            String table = table(edges, isBipartite || random.nextInt(3) == 0 ? "p" : "", random);
             try {
-                GraphDegrees read = GraphFile.read("table.txt", table, true).orElseThrow();
+                GraphDegrees read = read(table);
                 if (!degreesIn(read.tally()).equals(degreesOf(edges))) {
                     misread.add("seed " + seed + ": " + table.lines().limit(4).toList() + " " + read.summary());
                 }
@@ -60,7 +112,7 @@ class FurtherColumnsLawTest {
         }
 
         assertEquals("", String.join("\n", misread));
-        assertTrue(refused < tables / 4, refused + " of " + tables + " tables were refused");
+        return refused;
     }
 
     /** A tree or a denser graph that grows by preferential or uniform attachment. Its edges may be shuffled, and listed in both directions. */
@@ -91,9 +143,21 @@ class FurtherColumnsLawTest {
         return edges;
     }
 
+    /** Users who choose among items, of which a few are popular. */
+    private static List<Edge> bipartite(Random random) {
+        int users = 30 + random.nextInt(200);
+        int items = 30 + random.nextInt(200);
+        return Stream.generate(() -> new Edge(1 + random.nextInt(users), 9000 + popular(items, random)))
+                .limit(3L * users)
+                .toList();
+    }
+
+    private static int popular(int nodes, Random random) {
+        return (int) Math.pow(nodes, random.nextDouble());
+    }
+
     /** The header is missing, names the columns, or only numbers them. */
-    private static String table(List<Edge> edges, Random random) {
-        String prefix = random.nextInt(3) == 0 ? "p" : "";
+    private static String table(List<Edge> edges, String prefix, Random random) {
         int rowsPerRound = 2 + random.nextInt(40);
         int heaviest = List.of(5, 20, 100, 1000).get(random.nextInt(4));
         List<Field> further = Lists.newArrayList(

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,7 @@ class EdgeColumnsTest {
                 "'' | U 900V | ' W' | true",
                 "author,paper,cites,reads | aU,pV | ,W,W | true",
                 "round,player,score | N,V | ,W | true",
+                "round,sender | W,U | '' | true",
                 "step,next,a,b | U,V | ,W,W | false",
                 "client,server,sent,received | cN,sV | ,W,W | false",
                 "u,v,w | U,V | ,R | false",
@@ -125,6 +127,13 @@ class EdgeColumnsTest {
         assertEquals(warns, said.err().contains("--column"), said.err());
     }
 
+    @Test
+    void skipsTheIndexOfABipartiteTable() throws IOException {
+        assertEquals(
+                fit(measure("", "uU,iV")).get("alpha"),
+                fit(measure("index,user,item", "N,uU,iV")).get("alpha"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"left", "left,left", "left,up", "1,2,3", "0,1"})
     void refusesAnythingButTwoColumns(String ends) throws IOException {
@@ -137,7 +146,9 @@ class EdgeColumnsTest {
             value = {
                 "id,parent_id,sender,receiver | N,V,pU,pW | sender,receiver",
                 "id,left,right | N,U,900V | left,right",
-                "index,user,item | N,uU,iV | user,item"
+                "key,user,item | eN,uU,iV | user,item",
+                "round,sender,receiver | W,U, | round,sender",
+                "round,sender,receiver | W,U | round,sender"
             })
     void refusesATableWithTwoPossibleGraphs(String header, String layout, String ends) throws IOException {
         measure(header, layout).assertSays(ExitCode.USAGE, "--column " + ends);
