@@ -5,7 +5,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
-import dsim.algorithms.election.ElectionCost;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.scenarios.program.ProgramSettings;
@@ -21,13 +20,10 @@ import java.util.stream.Collectors;
 record CostAnswer(Experiment experiment, List<CostRow> rows) {
     private static final int TYPES_NAMED = 6;
 
-    /** If a larger share of the messages precedes the first agreement, the rest is not worth a sentence. */
-    private static final double EARLY_SHARE = 0.9;
-
     Answer answer() {
         return Answer.of(
                 conclusion(),
-                lateMessages(),
+                ofRuns("the run ended early, so nothing was counted", Trial::abort),
                 missedCrashes(),
                 ofRuns(
                         "the nodes never agreed, so the tables leave out the cost",
@@ -78,7 +74,7 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
     }
 
     private static String times(double ratio) {
-        return ratio < 1 ? Numbers.significant(ratio, 2) : Numbers.fixed(ratio, 1);
+        return ratio < 0.95 ? Numbers.significant(ratio, 2) : Numbers.fixed(ratio, 1);
     }
 
     /** Says how many runs have a problem, and describes the first of these runs. Empty if no run has the problem. */
@@ -98,9 +94,7 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
     private static Optional<String> ending(Trial trial) {
         return trial.count()
                 .flatMap(count -> count.objection()
-                        .map(objection -> "after "
-                                + Numbers.counted(count.messages(), "message") + " in "
-                                + Numbers.seconds((count.untilNanos() - count.fromNanos()) / 1e9) + ", " + objection));
+                        .map(objection -> "after " + Numbers.counted(count.messages(), "message") + ", " + objection));
     }
 
     private static Optional<String> otherSize(Trial trial) {
@@ -148,23 +142,13 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
 
     private String period() {
         if (experiment.crashesLeader()) {
-            return "The count and the time begin at the leader's first crash. The count ends at the next fault or restart, or with the run.";
+            return "The count and the time begin at the leader's first crash. The count ends at the next fault or restart."
+                    + " Once the nodes agree, a latecomer or a false alarm after a lost message also ends it.";
         }
         return "No leader crashes, so the count covers the whole run, and the time begins when the last node starts."
                 + " To measure one election, add a crash: --set 'faults["
                 + experiment.scenario().faults().entries().size()
                 + "]={at: " + FaultPlan.text(experiment.timeForCrash()) + ", crash: leader}'.";
-    }
-
-    private String lateMessages() {
-        CostRow last = Iterables.getLast(rows);
-        return last.messagesUntilAgreed()
-                .filter(early ->
-                        early < EARLY_SHARE * last.messages().orElseThrow().median())
-                .map(early -> "With " + last.setup().phrase() + ", the nodes first agreed after a median of "
-                        + ElectionCost.text(early)
-                        + " messages. The rest are late messages, or further elections such as false alarms.")
-                .orElse("");
     }
 
     private String uncounted() {

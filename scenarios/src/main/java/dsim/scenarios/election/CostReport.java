@@ -42,10 +42,6 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 ImmutableList.of());
     }
 
-    private boolean variesLoss() {
-        return rows.get(0).setup().loss().isPresent();
-    }
-
     private List<Trial> trials() {
         return rows.stream().flatMap(row -> row.trials().stream()).toList();
     }
@@ -60,7 +56,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     private Table.Columns<CostRow> table(String key, String title) {
         Table.Columns<CostRow> table = Table.of(key, title, rows);
-        if (variesLoss()) {
+        if (rows.get(0).setup().loss().isPresent()) {
             table.numbers("", "loss", row -> row.setup().lossText()).leading(2);
         }
         return table.numbers("", "live nodes", CostRow::size);
@@ -130,12 +126,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         "agreedAtEnd",
                         "agreed at end",
                         trial -> trial.hasAgreed() && trial.objection().isEmpty() ? 1 : 0)
-                .numbers("seconds", "seconds", trial -> trial.agreement().map(first -> Value.of(first.seconds(), 3)))
-                .numbers("messages", "messages", trial -> trial.count().map(ElectionCount::messages))
-                .numbers(
-                        "messagesUntilAgreed",
-                        "messages until agreed",
-                        trial -> trial.agreement().map(ElectionCount.Agreement::messages));
+                .numbers("seconds", "seconds", trial -> trial.secondsToAgree().map(seconds -> Value.of(seconds, 3)))
+                .numbers("messages", "messages", trial -> trial.count().map(ElectionCount::messages));
         types().forEach(type -> table.numbers(
                 "messages." + type,
                 type,

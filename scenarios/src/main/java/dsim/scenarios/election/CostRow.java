@@ -28,11 +28,7 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
     }
 
     Optional<Double> seconds() {
-        return median(count -> count.agreement().orElseThrow().seconds());
-    }
-
-    Optional<Double> messagesUntilAgreed() {
-        return median(count -> count.agreement().orElseThrow().messages());
+        return median(count -> count.secondsToAgree().orElseThrow());
     }
 
     private Optional<Summary> summary(ToDoubleFunction<ElectionCount> number) {

@@ -123,9 +123,10 @@ public final class CostStudy {
         Scenario scenario = planned.setup().scenario().withSeed(Seed.of(planned.seed()));
         ElectionCounter counter = new ElectionCounter(scenario, experiment.crashesLeader());
         RunResult run = simulator.run(scenario, counter.sinks());
-        ElectionCount count = counter.result(run);
-        boolean hasMissedLeader = experiment.crashesLeader() && !count.hasLeaderCrashed();
-        return new Trial(planned.setup(), planned.seed(), count, hasMissedLeader, Trial.failureOf(run));
+        ElectionCount count = counter.result();
+        Optional<String> abort = counter.isFinished() ? Optional.empty() : Trial.abortOf(run);
+        boolean hasMissedLeader = abort.isEmpty() && experiment.crashesLeader() && !count.hasLeaderCrashed();
+        return new Trial(planned.setup(), planned.seed(), count, hasMissedLeader, abort, Trial.failureOf(run));
     }
 
     /** The command for the smallest run that went wrong, or else for a run of the largest size. */

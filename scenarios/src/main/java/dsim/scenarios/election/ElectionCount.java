@@ -10,26 +10,18 @@ import java.util.Optional;
  * @param live the electing nodes that had started, and were not crashed, when the count ended
  * @param counted the messages of the election, by type
  * @param others the other messages of the same period, by type
- * @param agreement the first agreement; empty if the nodes never agreed
+ * @param secondsToAgree the time until the first agreement, since the leader's crash or else since the start of the last node;
+ *     empty if the nodes never agreed
  * @param objection why the nodes did not agree when the count ended; empty if they did
  */
 record ElectionCount(
         int leadersAtCrash,
-        long fromNanos,
-        long untilNanos,
+
         int live,
         ImmutableMultiset<String> counted,
         ImmutableMultiset<String> others,
-        Optional<Agreement> agreement,
+        Optional<Double> secondsToAgree,
         Optional<String> objection) {
-
-    /**
-     * The first moment at which all live nodes followed one leader.
-     *
-     * @param seconds the time since the leader's crash, or else since the start of the last node
-     * @param messages the messages that were counted until then
-     */
-    record Agreement(double seconds, int messages) {}
 
     boolean hasLeaderCrashed() {
         return leadersAtCrash > 0;

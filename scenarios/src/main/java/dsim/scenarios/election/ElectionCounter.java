@@ -3,16 +3,18 @@ package dsim.scenarios.election;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.math.LongMath;
 import dsim.actor.Address;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
 import dsim.check.RoleTracker;
+import dsim.document.Numbers;
+import dsim.network.DropReason;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunStoppedException;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
@@ -26,8 +28,12 @@ import java.util.function.Predicate;
 /**
  * Counts the election of one run: from the leader's first crash until the next fault begins or ends. Faults in the instant of the crash belong
  * to the crash. If no leader crashes, the count covers the whole run.
+ *
+ * <p>Once the nodes agree, a further election with a cause of its own ends the count too: a latecomer starts, or a lost probe raises a false alarm.
  */
 final class ElectionCounter {
+    private static final int MESSAGE_LIMIT_MIN = 10_000;
+
     private final Electors electors;
     private final ImmutableSet<Address> nodes;
     private final boolean awaitsCrash;
@@ -45,7 +51,10 @@ final class ElectionCounter {
     private long lastStartNanos;
     private long nowNanos;
     private boolean hasRecognizedMessage;
-    private Optional<ElectionCount.Agreement> agreement = Optional.empty();
+    private int messagesSinceChange;
+    private boolean hasLostProbe;
+    private Optional<Double> secondsToAgree = Optional.empty();
+    private Optional<ElectionCount> beforeFalseAlarm = Optional.empty();
     private Optional<ElectionCount> finished = Optional.empty();
 
     /**
@@ -90,18 +99,15 @@ final class ElectionCounter {
     }
 
     private void beforeEvent(TraceEvent event) {
-        if (finished.isPresent()) {
-            return;
-        }
-        if (event.timeNanos() > nowNanos) {
+        if (!isFinished() && event.timeNanos() > nowNanos) {
             onEndOfInstant();
             nowNanos = event.timeNanos();
         }
-        if (crashNanos.isPresent() && nowNanos > crashNanos.getAsLong() && beginsOrEndsFault(event)) {
-            finished = Optional.of(count(nowNanos));
-            return;
+        if (!isFinished() && crashNanos.isPresent() && nowNanos > crashNanos.getAsLong() && endsCount(event)) {
+            finished = Optional.of(count());
         }
         switch (event.kind()) {
+            case DROP -> hasLostProbe |= hasElected() && isLostProbe(event);
             case START -> onStart(event.node());
             case CRASH -> onCrash(event.node());
             default -> {}
@@ -109,12 +115,20 @@ final class ElectionCounter {
     }
 
     /** A node restarts or resumes before the event that ends its fault. */
-    private boolean beginsOrEndsFault(TraceEvent event) {
+    private boolean endsCount(TraceEvent event) {
         return switch (event.kind()) {
             case FAULT, FAULT_END, RESUME -> true;
-            case START -> started.contains(event.node());
+            case START -> started.contains(event.node()) || hasElected() && nodes.contains(event.node());
             default -> false;
         };
+    }
+
+    private boolean hasElected() {
+        return crashNanos.isPresent() && secondsToAgree.isPresent() && !counted.isEmpty();
+    }
+
+    private boolean isLostProbe(TraceEvent drop) {
+        return drop.reason().equals(DropReason.LOSS.toString()) && others.contains(MessageTypes.nameOf(drop.subject()));
     }
 
     private void onStart(Address node) {
@@ -122,18 +136,20 @@ final class ElectionCounter {
             return;
         }
         live.add(node);
+        messagesSinceChange = 0;
         if (started.add(node) && crashNanos.isEmpty()) {
             lastStartNanos = nowNanos;
-            agreement = Optional.empty();
+            secondsToAgree = Optional.empty();
         }
     }
 
     private void onCrash(Address node) {
         live.remove(node);
+        messagesSinceChange = 0;
         if (awaitsCrash && crashNanos.isEmpty() && leaders.holders().contains(node)) {
             crashNanos = OptionalLong.of(nowNanos);
             leadersAtCrash = leaders.holders().size();
-            agreement = Optional.empty();
+            secondsToAgree = Optional.empty();
             counted.clear();
             others.clear();
         }
@@ -144,14 +160,30 @@ final class ElectionCounter {
             boolean counts = isOfElection.test(event);
             hasRecognizedMessage |= counts;
             (counts ? counted : others).add(MessageTypes.nameOf(event.subject()));
+            if (counts && electors.hasPrograms()) {
+                checkLimit();
+            }
+        }
+    }
+
+    /** An election may grow exponentially, and programs would need hours to reach the limit of events. Even a careless Bully stays below n³. */
+    private void checkLimit() {
+        long limit = Math.max(MESSAGE_LIMIT_MIN, LongMath.pow(nodes.size(), 3));
+        if (++messagesSinceChange == limit) {
+            throw new RunStoppedException(
+                    "dsim stopped an election after " + Numbers.counted(limit, "message") + ". Try smaller --sizes");
         }
     }
 
     /** Within an instant, the nodes may seem to agree just because a node has not yet reported its new state. */
     private void onEndOfInstant() {
-        if (agreement.isEmpty() && isAgreed()) {
-            double seconds = (nowNanos - crashNanos.orElse(lastStartNanos)) / 1e9;
-            agreement = Optional.of(new ElectionCount.Agreement(seconds, counted.size()));
+        if (secondsToAgree.isEmpty() && isAgreed()) {
+            secondsToAgree = Optional.of((nowNanos - crashNanos.orElse(lastStartNanos)) / 1e9);
+        }
+        if (hasLostProbe && isAgreed()) {
+            beforeFalseAlarm = Optional.of(count());
+        } else if (hasLostProbe) {
+            finished = beforeFalseAlarm;
         }
     }
 
@@ -176,35 +208,26 @@ final class ElectionCounter {
         return hasRecognizedMessage;
     }
 
-    /** The count of a run that has ended. A count that an exception or a limit has cut short is incomplete, and so has no agreement. */
-    ElectionCount result(RunResult run) {
-        if (finished.isPresent()) {
-            return finished.get();
-        }
-        boolean isAborted = run.verdicts().size() > run.scenario().claims().size();
-        if (isAborted) {
-            agreement = Optional.empty();
-            return count(
-                    run.virtualNanos(),
-                    Optional.of(Iterables.getLast(run.verdicts()).explanation()));
-        }
-        onEndOfInstant();
-        return count(run.virtualNanos());
+    /** Whether the count has ended before the run. */
+    boolean isFinished() {
+        return finished.isPresent();
     }
 
-    private ElectionCount count(long untilNanos) {
-        return count(untilNanos, isAgreed() ? Optional.empty() : Optional.of(objection()));
+    /** The count of a run that has ended. */
+    ElectionCount result() {
+        if (!isFinished()) {
+            onEndOfInstant();
+        }
+        return finished.orElseGet(this::count);
     }
 
-    private ElectionCount count(long untilNanos, Optional<String> objection) {
+    private ElectionCount count() {
         return new ElectionCount(
                 leadersAtCrash,
-                crashNanos.orElse(0),
-                untilNanos,
                 live.size(),
                 ImmutableMultiset.copyOf(counted),
                 ImmutableMultiset.copyOf(others),
-                agreement,
-                objection);
+                secondsToAgree,
+                isAgreed() ? Optional.empty() : Optional.of(objection()));
     }
 }

@@ -48,7 +48,7 @@ record Experiment(Scenario scenario, Electors electors, boolean crashesLeader, i
         } else if (!counter.hasRecognizedMessage()) {
             throw noMessages(electors, uncounted);
         }
-        ElectionCount count = counter.result(run);
+        ElectionCount count = counter.result();
         // A crash of the role is meant to hit one node, even if it has hit none or several in this run.
         return aimsAtLeader(scenario)
                 ? new Experiment(scenario, electors, true, count.live() + count.leadersAtCrash() - 1)

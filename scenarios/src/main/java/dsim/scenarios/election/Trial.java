@@ -12,9 +12,16 @@ import java.util.Optional;
  * One run of the study.
  *
  * @param hasMissedLeader whether the leader should have crashed, but no crash has hit a leader
+ * @param abort the exception or limit that has cut the count short
  * @param failure the first failed check of the scenario, with its explanation
  */
-record Trial(Setup setup, long seed, ElectionCount observed, boolean hasMissedLeader, Optional<String> failure) {
+record Trial(
+        Setup setup,
+        long seed,
+        ElectionCount observed,
+        boolean hasMissedLeader,
+        Optional<String> abort,
+        Optional<String> failure) {
 
     /**
      * The scenario for one row of the report.
@@ -35,6 +42,14 @@ record Trial(Setup setup, long seed, ElectionCount observed, boolean hasMissedLe
         }
     }
 
+    /** An exception or a limit adds one verdict to those of the scenario's checks. */
+    static Optional<String> abortOf(RunResult run) {
+        return run.verdicts().stream()
+                .skip(run.scenario().claims().size())
+                .map(Verdict::explanation)
+                .findFirst();
+    }
+
     static Optional<String> failureOf(RunResult run) {
         return run.verdicts().stream()
                 .filter(verdict -> !verdict.holds())
@@ -44,20 +59,20 @@ record Trial(Setup setup, long seed, ElectionCount observed, boolean hasMissedLe
 
     /** Whether the faults have left another number of live nodes than the study wanted. */
     boolean hasOtherSize() {
-        return !hasMissedLeader && observed.live() != setup.size();
+        return abort.isEmpty() && !hasMissedLeader && observed.live() != setup.size();
     }
 
     /** The count; empty if the run did not hold the election that the study asks about. */
     Optional<ElectionCount> count() {
-        return hasMissedLeader || hasOtherSize() ? Optional.empty() : Optional.of(observed);
+        return abort.isPresent() || hasMissedLeader || hasOtherSize() ? Optional.empty() : Optional.of(observed);
     }
 
-    Optional<ElectionCount.Agreement> agreement() {
-        return count().flatMap(ElectionCount::agreement);
+    Optional<Double> secondsToAgree() {
+        return count().flatMap(ElectionCount::secondsToAgree);
     }
 
     boolean hasAgreed() {
-        return agreement().isPresent();
+        return secondsToAgree().isPresent();
     }
 
     Optional<String> objection() {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,37 @@ class CostStudyTest {
             assertEquals(m, run.get("live").asInt());
             assertTrue(m + 1 <= messages && messages <= m * m + m, run.toString());
         }
+    }
+
+    /** In the 20 s after the crash, lost probes cause further elections, which would double the median. */
+    @Test
+    void leavesOutFalseAlarms() {
+        assertEquals(List.of(20), column(study("bully-leader-crash --sizes 4"), "messages"));
+    }
+
+    @Test
+    void leavesOutALatecomerAfterTheAgreement() {
+        String late = "bully-leader-crash --loss 0% --sizes 5 --seeds 1 --set nodes.p.start.p1=";
+
+        assertEquals(study(late + "30s").get("runs"), study(late + "15s").get("runs"));
+        // m² + m, and one announcement to the node that has not started
+        assertEquals(List.of(31), column(study(late + "15s"), "messages"));
+    }
+
+    /** Only a fourth node floods the others, and it starts after the crash. */
+    @Test
+    @Tag("proof")
+    void stopsAnEndlessElection() throws IOException {
+        writeLab(LAB);
+        Files.writeString(
+                directory.resolve("member.py"),
+                PROGRAM.replace(
+                        "threading.Timer(2, announce).start()", "while me == 4: announce(); time.sleep(0.001)"));
+
+        JsonNode report = study("lab.yaml --sizes 2,3 --seeds 1");
+
+        assertEquals(List.of(1, 0), column(report, "agreed"));
+        assertTrue(report.at("/sizes/1/messages").isNull());
     }
 
     @Test
