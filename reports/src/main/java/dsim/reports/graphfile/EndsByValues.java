@@ -148,9 +148,11 @@ final class EndsByValues {
                 && rivalsOf(first).noneMatch(rival -> rival.avoidsLoopsUnlike(first));
     }
 
+    /** The order of a key shows nothing, because the ids of the edges soon exceed all nodes. */
     private boolean isOnlyOrderedPair(ColumnPair first) {
         return first.sharesValues()
                 && !first.isOneToOne()
+                && !first.hasKey()
                 && first.isOrdered()
                 && rivalsOf(first).noneMatch(ColumnPair::isOrdered);
     }
