@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * <p>Once the nodes agree, a further election with a cause of its own ends the count too: a latecomer starts, or a lost probe raises a false alarm.
  */
 final class ElectionCounter {
-    private static final int MESSAGE_LIMIT_MIN = 10_000;
+    private static final int MESSAGE_LIMIT_MIN = 5_000;
 
     private final Electors electors;
     private final ImmutableSet<Address> nodes;
