@@ -81,7 +81,7 @@ final class RunCommand implements Callable<Integer> {
 
     private final Console console;
     private final Supplier<Request> request;
-    private final Investigation investigation = new Investigation();
+    private final Investigation investigation;
 
     @Parameters(paramLabel = "SCENARIO|FILE", description = "A shipped scenario, a scenario file, or a saved run.")
     private String nameOrFile = "";
@@ -129,6 +129,7 @@ final class RunCommand implements Callable<Integer> {
 
     RunCommand(Console console) {
         this.console = console;
+        this.investigation = new Investigation(console.algorithms());
         this.request = Suppliers.memoize(() -> changeOptions.applyTo(
                 console,
                 new Resolver(console, consent.get())

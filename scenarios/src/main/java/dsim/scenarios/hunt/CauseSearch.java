@@ -1,8 +1,10 @@
 package dsim.scenarios.hunt;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.check.Verdict;
+import dsim.network.Latency;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trail.Causes;
 import dsim.scenarios.trail.Disturbance;
@@ -11,6 +13,8 @@ import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Finds the causes of a failed or vacuous run by experiment. It leaves out faults as long as the {@link Symptom} stays, and then tries
@@ -27,6 +31,7 @@ final class CauseSearch {
     private final Symptom symptom;
     private final Optional<Verdict> check;
     private final Reruns reruns;
+    private final Supplier<List<Disturbance>> lost = Suppliers.memoize(this::lostMessages);
 
     /** A fault that had no effect stays in every rerun. */
     private final List<Disturbance> fixed;
@@ -40,20 +45,59 @@ final class CauseSearch {
         this.reruns = new Reruns(run, listeners);
     }
 
-    Causes causes() {
+    /**
+     * Searches for the causes.
+     *
+     * @param shipped the latency of the shipped scenario of the same name; another latency is a further suspect
+     */
+    Causes causes(Optional<Latency> shipped) {
         List<Disturbance> suspects = new ArrayList<>(reruns.disturbances());
         suspects.removeIf(suspect -> fixed.contains(suspect) || !precedesFailure(suspect));
-        Optional<ImmutableList<Disturbance>> fewest =
-                run.scenario().hasPrograms() ? Optional.empty() : fewest(suspects);
-
-        Optional<ImmutableList<Disturbance>> enough =
-                fewest.map(found -> withSingleMessages(found).orElse(found));
-        enough.ifPresent(suspects::removeAll);
-        if (!enough.equals(fewest)) {
-            suspects.remove(Noise.LOSS); // its messages are among the causes
+        Optional<ImmutableList<Disturbance>> found = run.scenario().hasPrograms() ? Optional.empty() : search(suspects);
+        if (found.isEmpty()) {
+            return new Causes(
+                    check,
+                    found,
+                    ImmutableList.copyOf(suspects),
+                    Optional.empty(),
+                    /* needsLatency= */ false,
+                    reruns.count());
         }
+        List<Disturbance> enough = found.get();
+        boolean hasLostMessages = !suspects.containsAll(enough);
+        suspects.removeIf(suspect -> enough.contains(suspect) || hasLostMessages && suspect == Noise.LOSS);
+        boolean needsLatency =
+                shipped.filter(latency -> passesWith(enough, latency)).isPresent();
         return new Causes(
-                check, enough, ImmutableList.copyOf(suspects), enough.flatMap(this::otherVerdict), reruns.count());
+                check, found, ImmutableList.copyOf(suspects), otherVerdict(enough), needsLatency, reruns.count());
+    }
+
+    /**
+     * Any failure of the same check takes the fewest reruns to find. If that failure is about other nodes, the remaining reruns look for
+     * the original failure. Its causes may include faults that only decide which node fails, so they are reduced once more.
+     */
+    private Optional<ImmutableList<Disturbance>> search(List<Disturbance> suspects) {
+        Optional<ImmutableList<Disturbance>> any = narrowed(suspects, this::isEnough);
+        if (any.flatMap(this::otherVerdict).isEmpty()) {
+            return any;
+        }
+        return narrowed(suspects, some -> isEnough(some) && otherVerdict(some).isEmpty())
+                .flatMap(exact -> fewest(exact, this::isEnough))
+                .or(() -> any);
+    }
+
+    private Optional<ImmutableList<Disturbance>> narrowed(
+            List<Disturbance> suspects, Predicate<ImmutableList<Disturbance>> isEnough) {
+        return fewest(suspects, isEnough)
+                .map(found -> withSingleMessages(found, isEnough).orElse(found));
+    }
+
+    private boolean passesWith(List<Disturbance> causes, Latency other) {
+        if (!(symptom instanceof Symptom.OfCheck failed)
+                || other.equals(run.scenario().network().base().latency())) {
+            return false;
+        }
+        return reruns.with(causes, other).filter(failed::passesIn).isPresent();
     }
 
     private boolean precedesFailure(Disturbance suspect) {
@@ -71,36 +115,35 @@ final class CauseSearch {
     }
 
     /** A part of the suspects that is enough, and from which no suspect can be left out; empty if the reruns have shown no such part. */
-    private Optional<ImmutableList<Disturbance>> fewest(List<Disturbance> suspects) {
-        ImmutableList<Disturbance> fewest = Minimizer.minimal(suspects, this::isEnough);
-        return isEnough(fewest) && !reruns.hasGivenUp() ? Optional.of(fewest) : Optional.empty();
+    private Optional<ImmutableList<Disturbance>> fewest(
+            List<Disturbance> suspects, Predicate<ImmutableList<Disturbance>> isEnough) {
+        ImmutableList<Disturbance> fewest = Minimizer.minimal(suspects, isEnough);
+        return isEnough.test(fewest) && !reruns.hasGivenUp() ? Optional.of(fewest) : Optional.empty();
     }
 
     /** Replaces random loss by a few datagrams that the original run has lost. TCP repeats what is lost, so it offers no messages. */
-    private Optional<ImmutableList<Disturbance>> withSingleMessages(List<Disturbance> causes) {
+    private Optional<ImmutableList<Disturbance>> withSingleMessages(
+            List<Disturbance> causes, Predicate<ImmutableList<Disturbance>> isEnough) {
         List<Disturbance> others = new ArrayList<>(causes);
         if (!others.remove(Noise.LOSS)) {
             return Optional.empty();
         }
+        return SingleMessages.fewest(lost.get(), some -> isEnough.test(both(others, some)), MESSAGES_MAX)
+                .flatMap(few -> fewest(both(others, few), isEnough));
+    }
+
+    private List<Disturbance> lostMessages() {
         SentMessages messages = new SentMessages();
         reruns.repeat(messages);
-        List<Disturbance> lost = messages.lost().stream()
+        return messages.lost().stream()
                 .filter(message -> !message.isCut())
                 .<Disturbance>map(message -> new Disturbance.OfFault(message.asFault()))
                 .filter(this::precedesFailure)
                 .toList();
-        return SingleMessages.fewest(lost, some -> isEnough(Iterables.concat(others, some)), MESSAGES_MAX)
-                .flatMap(few -> fewest(ImmutableList.copyOf(Iterables.concat(others, few))))
-                .map(found -> betterMessage(found, lost).orElse(found));
     }
 
-    /** If a single cause makes the check fail for another node, one of the lost messages may give the original failure. */
-    private Optional<ImmutableList<Disturbance>> betterMessage(List<Disturbance> causes, List<Disturbance> lost) {
-        if (causes.size() != 1 || otherVerdict(causes).isEmpty()) {
-            return Optional.empty();
-        }
-        return SingleMessages.fewest(
-                lost, some -> isEnough(some) && otherVerdict(some).isEmpty(), 1);
+    private static ImmutableList<Disturbance> both(Iterable<Disturbance> first, Iterable<Disturbance> second) {
+        return ImmutableList.copyOf(Iterables.concat(first, second));
     }
 
     private boolean isEnough(Iterable<Disturbance> kept) {
@@ -108,7 +151,7 @@ final class CauseSearch {
     }
 
     private Optional<RunResult> rerunWith(Iterable<Disturbance> kept) {
-        return reruns.with(ImmutableList.copyOf(Iterables.concat(kept, fixed)));
+        return reruns.with(both(kept, fixed));
     }
 
     private Optional<Verdict> otherVerdict(List<Disturbance> causes) {

@@ -1,22 +1,49 @@
 package dsim.scenarios.hunt;
 
 import dsim.document.Status;
+import dsim.network.Latency;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.CauseFinder;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trail.Causes;
 import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The listener that makes a run {@linkplain CauseSearch search for its causes}. A repetition of that run gets the same causes without a search. */
 public final class Investigation implements CauseFinder {
 
+    private final Function<String, Optional<Latency>> shippedLatency;
     private Optional<Causes> causes = Optional.empty();
+
+    /** For a browser, which cannot read the shipped scenarios. */
+    public Investigation() {
+        this.shippedLatency = name -> Optional.empty();
+    }
+
+    /** Also suspects a latency that differs from the latency of the shipped scenario. */
+    public Investigation(AlgorithmRegistry registry) {
+        this.shippedLatency = name -> latencyOf(name, registry);
+    }
 
     @Override
     public Optional<Causes> causesOf(RunResult run, List<? extends TraceSink> listeners) {
-        causes = causes.or(() -> Symptom.of(run).map(symptom -> new CauseSearch(run, symptom, listeners).causes()));
+        causes = causes.or(() -> Symptom.of(run)
+                .map(symptom -> new CauseSearch(run, symptom, listeners)
+                        .causes(shippedLatency.apply(run.scenario().name()))));
         return causes;
+    }
+
+    private static Optional<Latency> latencyOf(String name, AlgorithmRegistry registry) {
+        if (!registry.scenarios().has(name)) {
+            return Optional.empty();
+        }
+        ParseResult shipped = new ScenarioReader(registry).read(name + ".yaml", registry.scenarios(), Overrides.none());
+        return shipped.scenario().map(scenario -> scenario.network().base().latency());
     }
 
     /** Whether the run has failed, and has suspects that only {@code hunt} can sort out. */

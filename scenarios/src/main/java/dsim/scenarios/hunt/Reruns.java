@@ -8,6 +8,7 @@ import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.Holds;
+import dsim.network.Latency;
 import dsim.network.Link;
 import dsim.network.Loss;
 import dsim.scenarios.model.LinkChange;
@@ -85,11 +86,15 @@ final class Reruns {
 
     /** The run with only these disturbances; empty if it was prevented, or says nothing about them. */
     Optional<RunResult> with(List<Disturbance> kept) {
+        return results.computeIfAbsent(
+                kept, any -> with(kept, original.scenario().network().base().latency()));
+    }
+
+    /** Like {@link #with(List)}, with another latency of the ordinary links. */
+    Optional<RunResult> with(List<Disturbance> kept, Latency latency) {
         List<FaultReport.Line> faults = new ArrayList<>();
         Iterables.filter(kept, Disturbance.OfFault.class).forEach(fault -> faults.add(fault.line()));
-        return results.computeIfAbsent(
-                kept,
-                any -> run(scenarioWith(network(kept), schedule(faults))).filter(rerun -> isComparable(rerun, faults)));
+        return run(scenarioWith(network(kept, latency), schedule(faults))).filter(rerun -> isComparable(rerun, faults));
     }
 
     /** Repeats the original for a listener. */
@@ -152,7 +157,7 @@ final class Reruns {
                 && (down.isEmpty() || !Collections.disjoint(down, ending.nodes()));
     }
 
-    private NetworkPlan network(List<Disturbance> kept) {
+    private NetworkPlan network(List<Disturbance> kept, Latency latency) {
         NetworkPlan plan = original.scenario().network();
         Optional<Loss> loss = kept.contains(Noise.LOSS) ? Optional.empty() : Optional.of(Loss.none());
         Optional<Double> duplicate = kept.contains(Noise.DUPLICATE) ? Optional.empty() : Optional.of(0.0);
@@ -161,7 +166,7 @@ final class Reruns {
         ImmutableList.Builder<LinkRule> rules = ImmutableList.builder();
         plan.rules().forEach(rule -> rules.add(rule, new LinkRule(rule.from(), rule.to(), rule.bothWays(), calmer)));
         return new NetworkPlan(
-                calmer.of(plan.base()),
+                calmer.of(plan.base()).withLatency(latency),
                 rules.build(),
                 plan.bytes(),
                 plan.tcp(),

@@ -31,6 +31,13 @@ sealed interface Symptom {
                     && again.holds() == verdict.holds()
                     && again.isVacuous() == verdict.isVacuous();
         }
+
+        boolean passesIn(RunResult rerun) {
+            return rerun.verdicts().stream()
+                    .skip(position)
+                    .limit(1)
+                    .anyMatch(again -> again.holds() && !again.isVacuous());
+        }
     }
 
     /** A planned fault had no effect. */

@@ -12,7 +12,6 @@ import dsim.document.Section;
 import dsim.document.Value;
 import dsim.document.WordList;
 import dsim.fault.Fault;
-import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.scenarios.trail.Causes;
 import dsim.scenarios.trail.Disturbance;
@@ -38,10 +37,16 @@ record CauseReport(RunResult result, Causes causes) {
             return Answer.of(untried());
         }
         List<Disturbance> enough = causes.enough().get();
+
         if (enough.isEmpty()) {
-            return Answer.of(withoutAnyFault());
+            return Answer.of(
+                    withoutAnyFault(),
+                    causes.needsLatency() ? "With the shipped scenario's latency and no fault, the check passes." : "");
         }
-        return Answer.of(enough(enough), causes.others().isEmpty() ? difference() : without(others()));
+        String condition = causes.needsLatency()
+                ? "That is not enough with the shipped scenario's latency: the check then passes."
+                : "";
+        return Answer.of(enough(enough), condition, causes.others().isEmpty() ? difference() : without(others()));
     }
 
     private String difference() {
@@ -68,13 +73,11 @@ record CauseReport(RunResult result, Causes causes) {
         if (enough.size() > 1) {
             return "Together, " + names + " are enough " + outcome + ".";
         }
-        if (enough.get(0) instanceof Disturbance.OfFault fault) {
-            Fault only = fault.line().entry().fault();
-            return only.kind() == FaultKind.LOSE
-                    ? "One lost message is enough " + outcome + ": " + FaultText.ofMessage(only) + "."
-                    : "One fault is enough " + outcome + ": " + names + ".";
+        if (enough.get(0) instanceof Disturbance.OfFault only
+                && only.line().entry().fault() instanceof Fault.LoseMessage lose) {
+            return "One lost message is enough " + outcome + ": " + FaultText.ofMessage(lose) + ".";
         }
-        return "By itself, " + names + " is enough " + outcome + ".";
+        return "One fault is enough " + outcome + ": " + names + ".";
     }
 
     private String idleFault() {

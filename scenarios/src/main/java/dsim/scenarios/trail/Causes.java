@@ -14,12 +14,14 @@ import java.util.stream.Stream;
  * @param enough the disturbances with which a rerun had the same outcome; empty if the search had no result
  * @param others the remaining suspects
  * @param otherVerdict the check's verdict in that rerun, if the check has failed for other nodes there, or was untested for another reason
+ * @param needsLatency whether the check has passed with the same causes and the latency of the shipped scenario
  */
 public record Causes(
         Optional<Verdict> check,
         Optional<ImmutableList<Disturbance>> enough,
         ImmutableList<Disturbance> others,
         Optional<Verdict> otherVerdict,
+        boolean needsLatency,
         int reruns) {
 
     /** The causes, followed by the planned faults that have begun. */

@@ -51,6 +51,26 @@ class CauseSearchTest {
     }
 
     @Test
+    void namesAChangedLatencyOnlyIfTheCheckPassesWithoutIt() {
+        String lossy = "run bitcoin-lab --seed 666 --loss 20%";
+        assertEquals("pass", json(lossy).get("verdict").asString());
+
+        assertTrue(json(lossy + " --latency 300ms").get("answer").toString().contains("scenario's latency"));
+        assertFalse(json("run berkeley-lab --partition kmc@1ms --latency 3ms")
+                .get("answer")
+                .toString()
+                .contains("scenario's latency"));
+    }
+
+    /** The announcements to p2 and to p3 are both lost, but the check complains about p2. */
+    @Test
+    void prefersTheCausesOfTheReportedFailure() {
+        JsonNode run = json("run bully-coordinator-collapses --seed 240 --loss 20% --crash p7@2010ms");
+
+        assertEquals("lose p9->p2 Coordinator#1", faults(run, "enough").get(1));
+    }
+
+    @Test
     void blamesTheWholeLossOverTcp() {
         assertEquals(List.of("network.loss"), faults(json("run bitcoin-lab --loss 70%"), "enough"));
     }
@@ -150,11 +170,19 @@ class CauseSearchTest {
 
     /** The check fails for p1, which is cut off. The later partition is enough too, but only p3 suffers from it. */
     @Test
-    void tellsHowTheRerunHasFailedIfThatDiffers() {
+    void prefersTheFaultThatHitsTheReportedNode() {
         JsonNode run = json("run ring-process-five-starts --partition p1@500ms --partition p3@600ms");
 
-        assertTrue(run.at("/answer/0").asString().contains("p1 (1) knows no leader"));
-        assertTrue(run.at("/answer/2").asString().contains("p3 (3) knows no leader"));
+        assertEquals(List.of("partition {blocks: [p1, all]}"), faults(run, "enough"));
+    }
+
+    /** The isolated p1 leads in any case. The crash of p7 only decides that its rival is p6. */
+    @Test
+    void tellsHowTheRerunHasFailedIfThatDiffers() {
+        JsonNode run = json("run bully-leader-crash --seed 880 --partition p1@1ms");
+
+        assertTrue(run.at("/answer/0").asString().contains("p6 (6)"));
+        assertTrue(run.at("/answer/2").asString().contains("p7 (7)"));
     }
 
     @Test

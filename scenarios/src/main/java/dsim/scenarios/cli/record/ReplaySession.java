@@ -121,7 +121,7 @@ public final class ReplaySession implements Closeable {
             sinks.add(timeline);
         }
         narrateUntil(Long.MAX_VALUE);
-        Investigation investigation = new Investigation();
+        Investigation investigation = new Investigation(console.algorithms());
         sinks.add(investigation);
         Verification verification = verify(run);
         RecordReplay replay = new RecordReplay(console, given, verification, timeline, investigation);
