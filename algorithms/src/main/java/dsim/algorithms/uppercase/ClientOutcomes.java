@@ -2,7 +2,6 @@ package dsim.algorithms.uppercase;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
@@ -88,7 +87,7 @@ final class ClientOutcomes implements ReportObserver {
 
     private static String subject(Collection<String> names) {
         if (names.size() == 1) {
-            return Iterables.getOnlyElement(names);
+            return names.iterator().next();
         }
         return "each of " + (names.size() == 2 ? String.join(" and ", names) : Numbers.counted(names.size(), "client"));
     }

@@ -1,7 +1,6 @@
 package dsim.scenarios.election;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
@@ -54,7 +53,7 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
     }
 
     private String conclusion() {
-        CostRow last = Iterables.getLast(rows);
+        CostRow last = rows.get(rows.size() - 1);
         String with = "With " + last.setup().phrase() + ", ";
         if (last.trials().stream().allMatch(trial -> trial.count().isEmpty())) {
             return with + "no run went as planned, so dsim could not count the election.";

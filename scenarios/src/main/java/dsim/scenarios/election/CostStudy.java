@@ -3,7 +3,6 @@ package dsim.scenarios.election;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.algorithm.Range;
 import dsim.algorithm.Trials;
 import dsim.algorithms.election.study.Elections;
@@ -135,7 +134,7 @@ public final class CostStudy {
                 .flatMap(row -> row.trials().stream())
                 .filter(trial -> !trial.hasAgreed() || trial.failure().isPresent())
                 .min(Comparator.comparing(Trial::hasAgreed))
-                .orElse(Iterables.getLast(rows).trials().get(0));
+                .orElse(rows.get(rows.size() - 1).trials().get(0));
         Request run = shown.setup().request().withSeed(Optional.of(Long.toString(shown.seed())));
         return workspace.call().with(run.command(consent));
     }
