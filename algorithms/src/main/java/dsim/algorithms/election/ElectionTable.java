@@ -98,7 +98,10 @@ final class ElectionTable implements ReportObserver {
 
     private String disagreement() {
         boolean isElecting = !history.elections().isEmpty()
-                && Iterables.getLast(history.elections()).leader.isEmpty();
+                && history.elections()
+                        .get(history.elections().size() - 1)
+                        .leader
+                        .isEmpty();
         return history.disagreement()
                 .map(clause -> "At the end, " + clause + (isElecting ? "; the last election is unfinished." : "."))
                 .orElse(

@@ -134,7 +134,7 @@ class FurtherColumnsLawTest {
         }
         if (random.nextInt(4) == 0) {
             edges.addAll(edges.stream()
-                    .map(edge -> new Edge(edge.target(), edge.source()))
+                    .map(edge -> new Edge(/* source= */ edge.target(), /* target= */ edge.source()))
                     .toList());
         }
         if (random.nextBoolean()) {

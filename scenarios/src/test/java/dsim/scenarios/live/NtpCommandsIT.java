@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.net.InetAddresses;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
@@ -81,9 +82,9 @@ class NtpCommandsIT {
 
     @Test
     void askAnIpv6MemberAfterAnIpv4Member() throws IOException {
-        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null, "there is no IPv6");
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddresses.forString("::1")) != null, "there is no IPv6");
         try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                DatagramSocket second = new DatagramSocket(0, InetAddress.getByName("::1"))) {
+                DatagramSocket second = new DatagramSocket(0, InetAddresses.forString("::1"))) {
             String first = "127.0.0.1:" + silent.getLocalPort();
             run("live cristian " + first + " --dialect ntp --tries 1 --answer-within 1ms --set pool=['" + first
                             + "','[::1]:" + second.getLocalPort() + "']")
