@@ -180,7 +180,7 @@ public final class ElectionHistory implements TraceSink {
         } else if (event.subject() instanceof ElectionRestarted) {
             last().ifPresent(election -> election.isDisturbed = true);
         } else if (event.subject() instanceof BecameLeader) {
-            last().ifPresent(election -> election.victories++);
+            last().ifPresent(election -> election.winners.add(event.node()));
         }
     }
 

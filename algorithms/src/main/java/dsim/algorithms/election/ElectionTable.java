@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -122,19 +123,25 @@ final class ElectionTable implements ReportObserver {
         if (hasPrograms) {
             return "For elections, dsim's members send " + sum + ".";
         } else if (costs.size() == 1) {
-            ObservedElection only = history.elections().get(0);
-            return (only.hasSeveralOccasions() ? "Overlapping elections cost " : "One election costs ") + sum + byKind()
-                    + " " + only.phrase() + ".";
+            return costOfOnly(history.elections().get(0), sum + byKind());
         }
         String total = Numbers.grouped(costs.size()) + " elections cost " + sum + (costs.size() <= FEW ? byKind() : "");
-        if (costs.size() > LISTED_MAX) {
-            return Multimaps.index(history.elections(), election -> election.occasion.kind()).asMap().values().stream()
-                    .map(ElectionTable::costOfCause)
-                    .collect(Collectors.joining(", ", total + ": ", "."));
-        }
-        return history.elections().stream()
-                .map(election -> Numbers.grouped(election.messages.size()) + "\u00a0" + election.phrase())
+        Function<ObservedElection, Object> cause =
+                costs.size() > LISTED_MAX ? ObservedElection::kindsOfOccasions : ObservedElection::phrase;
+        return Multimaps.index(history.elections(), cause::apply).asMap().values().stream()
+                .map(ElectionTable::costOfCause)
                 .collect(Collectors.joining(", ", total + ": ", "."));
+    }
+
+    private static String costOfOnly(ObservedElection election, String messages) {
+        String cost = messages + " " + election.phrase();
+        if (election.hasSeveralOccasions()) {
+            return "Overlapping elections cost " + cost + ".";
+        }
+        return election.repeatedWinner()
+                .map(winner -> "Repeated elections cost " + cost + ": " + winner.host() + " wins "
+                        + election.winners.count(winner) + " times.")
+                .orElse("One election costs " + cost + ".");
     }
 
     /** The messages of all elections by their kinds, in parentheses; empty if there are none. */
@@ -149,13 +156,14 @@ final class ElectionTable implements ReportObserver {
                         .collect(Collectors.joining(", ", " (", ")"));
     }
 
-    /** The cost of all elections with one kind of occasion, such as {@code 134 after restarts}. */
+    /** The cost of all elections with the same kinds of occasions, such as {@code 134 after restarts}. */
     private static String costOfCause(Collection<ObservedElection> alike) {
         ObservedElection first = alike.iterator().next();
         long messages =
                 alike.stream().mapToLong(election -> election.messages.size()).sum();
-        return Numbers.grouped(messages) + "\u00a0"
-                + (alike.size() == 1 ? first.phrase() : first.occasion.kind().plural);
+        String plural =
+                first.kindsOfOccasions().stream().map(kind -> kind.plural).collect(Collectors.joining(" and "));
+        return Numbers.grouped(messages) + "\u00a0" + (alike.size() == 1 ? first.phrase() : plural);
     }
 
     private String costWithAcks() {
@@ -179,6 +187,7 @@ final class ElectionTable implements ReportObserver {
         }
         return all.stream()
                 .max(Comparator.comparingInt(election -> election.messages.size()))
+                .filter(election -> all.size() > 1 || election.repeatedWinner().isEmpty())
                 .filter(election -> election.starters() > 1 && !election.hasSeveralOccasions() && all.size() <= FEW)
                 .map(election -> election.starters() + " nodes start "
                         + (all.size() == 1 ? "it" : "the most expensive one") + " independently.")

@@ -34,6 +34,9 @@ public final class ObservedElection {
     /** The nodes that held an election of their own, as often as they did. */
     final Multiset<Address> holders = HashMultiset.create();
 
+    /** The nodes that took the lead, as often as they did. */
+    final Multiset<Address> winners = HashMultiset.create();
+
     final Multiset<String> messages = HashMultiset.create();
 
     /** The messages on their way, by their ids. */
@@ -56,7 +59,6 @@ public final class ObservedElection {
     long untilNanos;
 
     long longestDelayNanos;
-    int victories;
     boolean isDisturbed;
 
     /** In a false alarm, whether the leader has given up its role to take part. */
@@ -87,10 +89,24 @@ public final class ObservedElection {
 
     /** What it belongs to, such as {@code at the start and after p7's crash}. */
     String phrase() {
-        Set<Occasion> all = Sets.union(ImmutableSet.of(occasion), laterOccasions);
-        return Multimaps.index(all, Occasion::kind).asMap().values().stream()
+        return Multimaps.index(occasions(), Occasion::kind).asMap().values().stream()
                 .map(Occasion::phrase)
                 .collect(Collectors.joining(" and "));
+    }
+
+    ImmutableSet<Occasion.Kind> kindsOfOccasions() {
+        return occasions().stream().map(Occasion::kind).collect(ImmutableSet.toImmutableSet());
+    }
+
+    private Set<Occasion> occasions() {
+        return Sets.union(ImmutableSet.of(occasion), laterOccasions);
+    }
+
+    /** The highest node that has started and won more than once. */
+    Optional<Address> repeatedWinner() {
+        return ranking().reverse().stream()
+                .filter(node -> holders.count(node) > 1 && winners.count(node) > 1)
+                .findFirst();
     }
 
     /** Whether the nodes are still electing because they have wrongly given up this leader. */
@@ -142,7 +158,7 @@ public final class ObservedElection {
         ImmutableList<Address> ranking = ranking();
         int lowest = Iterables.indexOf(ranking, holders::contains);
         boolean isCascade = lowest >= 0
-                && victories == 1
+                && winners.size() == 1
                 && ranking.stream().skip(lowest).allMatch(node -> dead.contains(node) || holders.count(node) == 1);
         return isCascade ? OptionalInt.of(lowest + 1) : OptionalInt.empty();
     }

@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,30 @@ class ElectionCausesTest {
                     .orElseThrow();
             assertNotEquals("false alarm", replacement.get("cause").asString(), "su:" + student);
         }
+    }
+
+    /** The election that p4's restart begins also replaces p7. */
+    @Test
+    void countsAnElectionUnderAllItsCauses() {
+        answer("bully-leader-crash --seed 917 --crash p4@1ms+5s --loss 5%")
+                .assertSays(ExitCode.OK, "62 after p4's restart and after p7's crash", "6 after p7's restart");
+    }
+
+    /** Until then, three false alarms cost 38, 15 and 31 messages. */
+    @Test
+    void addsUpTheFalseAlarmsAmongFewElections() {
+        answer("bully-leader-crash --seed 917 --crash p4@1ms+5s --loss 5% --until 28s")
+                .assertSays(ExitCode.OK, "6 elections", "84 after false alarms");
+    }
+
+    @Test
+    void saysThatTheWinnerHadToRepeatItsElection() {
+        answer("bully-coordinator-collapses --seed 939 --crash p6@2010ms --loss 5%")
+                .assertSays(ExitCode.OK, "Repeated elections cost 65 messages", "p9 wins 3 times");
+    }
+
+    private Shell.Said answer(String arguments) {
+        return Shell.in(directory).run(("run --brief " + arguments).split(" ", -1));
     }
 
     private JsonNode elections(String arguments) {
