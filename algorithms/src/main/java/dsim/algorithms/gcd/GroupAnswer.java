@@ -1,6 +1,7 @@
 package dsim.algorithms.gcd;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
@@ -43,6 +44,14 @@ final class GroupAnswer implements ReportObserver {
     /** The running nodes that could not join, each with the reason why it has no list. */
     private final Map<Address, String> unlisted = new LinkedHashMap<>();
 
+    /** The leaders that an announcement has named. */
+    private final Set<ProcessId> namedLeaders = new HashSet<>();
+
+    /** The members that have answered an ELECTION or a probe. */
+    private final Set<Address> answerers = new HashSet<>();
+
+    private boolean hasUnnamedAnnouncement;
+
     private IdOrder order = IdOrder.LARGEST;
 
     /** The announcement that was sent last, unless its sender has reported anything since. */
@@ -61,6 +70,9 @@ final class GroupAnswer implements ReportObserver {
         countSecondFormats(event);
         countSecondAnswers(event);
         Object subject = event.subject();
+        if (event.kind() == TraceEvent.Kind.DELIVER) {
+            noteSignsOfLeader(event.peer(), subject);
+        }
         if (subject instanceof GcdUnreachable none && !leaders.containsKey(event.node())) {
             unlisted.put(event.node(), none.why());
         } else if (subject instanceof ElectionObservation || event.kind() == TraceEvent.Kind.CRASH) {
@@ -79,6 +91,30 @@ final class GroupAnswer implements ReportObserver {
         } else if (subject instanceof ElectionObservation) {
             leaders.put(event.node(), Optional.empty());
         }
+    }
+
+    private void noteSignsOfLeader(Address sender, Object message) {
+        boolean isAnswer = message instanceof GroupMessage.Ok || message instanceof GroupMessage.ProbeAnswer;
+        if (isAnswer && answerers.size() < KnownMembers.MAX_MEMBERS) {
+            answerers.add(sender);
+        } else if (message instanceof Coordinator announcement && namedLeaders.size() < KnownMembers.MAX_MEMBERS) {
+            announcement.leader().ifPresent(namedLeaders::add);
+            hasUnnamedAnnouncement |= announcement.leader().isEmpty();
+        }
+    }
+
+    /** Whether several members of other programs may have announced themselves, and no message points to the one that is followed. */
+    boolean isLeaderGuessed() {
+        boolean hasChoice = ranked().size() > own.size() + 1;
+        return hasUnnamedAnnouncement
+                && hasChoice
+                && leader().filter(id -> !isSeen(id)).isPresent();
+    }
+
+    private boolean isSeen(ProcessId leader) {
+        return own.containsKey(leader)
+                || namedLeaders.contains(leader)
+                || listed.addressOf(leader).filter(answerers::contains).isPresent();
     }
 
     private void countSecondFormats(TraceEvent event) {
@@ -131,6 +167,9 @@ final class GroupAnswer implements ReportObserver {
     }
 
     Answer answer() {
+        if (isLeaderGuessed()) {
+            return Answer.in(List.of(secondFormats(), Emphasis.CONCLUSION.of(guess(leader().orElseThrow()))));
+        }
         List<ProcessId> ranked = ranked();
         Table shown = strongest(ranked, SHOWN_MAX);
         return Answer.in(List.of(
@@ -188,6 +227,14 @@ final class GroupAnswer implements ReportObserver {
         return own.containsKey(id)
                 ? own.get(id).host()
                 : listed.addressOf(id).map(Address::name).orElse(id.toString());
+    }
+
+    private String guess(ProcessId leader) {
+        ProcessId weakest = Iterables.getLast(ranked());
+        boolean mayBeWeakest = !own.containsKey(weakest) && !weakest.equals(leader);
+        return "The leader is only a guess: a COORDINATOR has arrived that names no sender, and no answer confirms "
+                + leader + "."
+                + (mayBeWeakest ? " If " + weakest + " uses the opposite --order, it may have sent that message." : "");
     }
 
     private String reason(ProcessId leader) {

@@ -259,6 +259,9 @@ final class LiveBully implements AdvisingObserver {
                     + followed.stream().map(this::name).collect(Collectors.joining(", ")) + ".";
         }
         String leader = followed.stream().findFirst().orElse(NONE);
+        if (group.isLeaderGuessed()) {
+            return "At the end, this run follows " + leader + ", a member of another program.";
+        }
         return leader.equals(NONE)
                 ? "At the end, no member of this run knows a leader."
                 : "At the end, the leader is " + name(leader)
