@@ -27,6 +27,7 @@ public final class ExchangeModel implements LiveModel {
     private final Set<Pair> halted = new HashSet<>();
     private long lastMicros;
     private boolean isCut;
+    private boolean hasAnyPrice;
 
     @Override
     public void on(TraceEvent event) {
@@ -60,6 +61,7 @@ public final class ExchangeModel implements LiveModel {
         for (Ticker ticker : tickers) {
             script.append("\n      ").append(new PriceScript.Row(lastMicros, ticker).text());
             if (ticker.hasPrice()) {
+                hasAnyPrice = true;
                 priced.add(ticker.pair());
             } else {
                 priced.remove(ticker.pair());
@@ -75,7 +77,7 @@ public final class ExchangeModel implements LiveModel {
 
     @Override
     public Parts parts() {
-        if (script.length() == 0) {
+        if (!hasAnyPrice) {
             throw new IllegalArgumentException("no price has arrived");
         }
         ImmutableList.Builder<String> omitted = ImmutableList.builder();
