@@ -337,6 +337,18 @@ class LabAnswersTest {
                 run(exitCode, "bitcoin-lab", fault).get("warnings").size());
     }
 
+    @Test
+    void bitcoinShowsAVerdictOnceIfARestartedClientSubmitsAgain() {
+        String answer = Shell.in(directory)
+                .run("run", "bitcoin-lab", "--brief", "--seed", "31", "--crash", "client@399ms+5s")
+                .out();
+
+        assertEquals(
+                1,
+                answer.lines().filter(line -> line.contains("header-untouched")).count(),
+                answer);
+    }
+
     /** The devices correct their clocks once a minute. */
     @ParameterizedTest
     @CsvSource({"50s, false", "70s, true"})

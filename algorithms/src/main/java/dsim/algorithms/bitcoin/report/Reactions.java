@@ -14,8 +14,10 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -129,9 +131,11 @@ final class Reactions implements TraceSink {
         return hasPeerCrashed() && !isAnyAccepted && rows.stream().allMatch(row -> row.reason.isEmpty());
     }
 
-    /** One line for each version. */
+    /** One line for each version and verdict, even if a restarted client has submitted the version again. */
     Table brief() {
-        return Table.of("", "Verdicts of the peer", rows)
+        Map<List<String>, Row> distinct = new LinkedHashMap<>();
+        rows.forEach(row -> distinct.putIfAbsent(List.of(row.version, verdict(row)), row));
+        return Table.of("", "Verdicts of the peer", distinct.values())
                 .words("", "version", Row::version)
                 .words(
                         "",
