@@ -97,9 +97,7 @@ final class EndsByValues {
         if (clear.size() == 1) {
             if (!clear.get(0).ends().equals(usual.ends())) {
                 notice.accept(taken(clear.get(0), ", because they contain the same nodes"));
-            } else if (usual.hasLoops()
-                    && laterColumns()
-                            .anyMatch(column -> column.hasHubs() && column.distinct() > ColumnValues.LABELS_MAX)) {
+            } else if (laterColumns().anyMatch(column -> castsDoubtOn(usual, column))) {
                 notice.accept(taken(usual, ""));
             }
             return clear.get(0).ends();
@@ -115,6 +113,16 @@ final class EndsByValues {
             notice.accept(taken(first, ""));
         }
         return first.ends();
+    }
+
+    /** Whether a later column may be a side of a bipartite graph, while the pair shares its numbers only by chance. */
+    private static boolean castsDoubtOn(ColumnPair pair, ColumnValues column) {
+        if (!column.isNumeric() || column.distinct() <= ColumnValues.LABELS_MAX) {
+            return false;
+        } else if (pair.hasLoops()) {
+            return column.hasHubs() || !pair.hasCounter(); // a growing graph lists its new nodes like a counter
+        }
+        return column.hasHubs() && !pair.hasHubs() && !pair.hasNames();
     }
 
     private Stream<ColumnValues> laterColumns() {

@@ -76,6 +76,32 @@ class FurtherColumnsLawTest {
         assertThrows(IllegalArgumentException.class, () -> read(table));
     }
 
+    /** Weights or rounds in the range of a numbered side can pass for nodes. */
+    @Test
+    void neverReadsAnotherNumberedBipartiteGraphInSilence() {
+        for (int seed = 1; seed <= 20; seed++) {
+            Random random = new Random(seed * 1_000_003L);
+            List<Edge> fromOne = sidesFromOne(random);
+            List<Edge> apart = bipartite(random);
+
+            assertDoubtedOrRefused(
+                    fromOne.stream().map(edge -> popular(300, random) + " " + edge.target() + " " + edge.source()));
+            assertDoubtedOrRefused(IntStream.range(0, apart.size())
+                    .mapToObj(row -> apart.get(row).source() + " " + row / 3 + " "
+                            + apart.get(row).target()));
+        }
+    }
+
+    private static void assertDoubtedOrRefused(Stream<String> rows) {
+        GraphDegrees read;
+        try {
+            read = read(rows.collect(Collectors.joining("\n")));
+        } catch (AmbiguousEndsException refusal) {
+            return;
+        }
+        assertTrue(read.doubt().isPresent(), read.summary());
+    }
+
     /** A bipartite graph whose sides are both numbered from 1. */
     private static List<Edge> sidesFromOne(Random random) {
         return Stream.generate(() -> new Edge(1 + random.nextInt(90), popular(400, random)))
