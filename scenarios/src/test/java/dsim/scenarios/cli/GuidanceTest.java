@@ -90,6 +90,7 @@ class GuidanceTest {
         "live uppercase localhost 12000 42, live uppercase localhost:12000 42",
         "live chord-put localhost 7001 apple 5, live chord-put localhost:7001 apple 5",
         "live chord-get localhost:7001 5, live chord-get localhost:7001 5",
+        "live chord-get 7001 5, live chord-get 7001 5",
         "live run ring 5, live run ring 5"
     })
     void aHostAndAPortAreOneAddress(String given, String meant) {

@@ -77,7 +77,8 @@ public final class Spellings {
         String host = words.get(at);
         boolean isIpv6 = host.contains(":") && InetAddresses.isInetAddress(host);
         boolean isHost = isIpv6 || host.matches("\\w[\\w.-]*|\\[.+]");
-        if (isHost && at + 1 < words.size() && words.get(at + 1).matches("[0-9]{1,5}")) {
+        boolean isOnlyPort = host.matches("[0-9]+");
+        if (isHost && !isOnlyPort && at + 1 < words.size() && words.get(at + 1).matches("[0-9]{1,5}")) {
             String port = words.remove(at + 1);
             words.set(at, (isIpv6 ? "[" + host + "]" : host) + ":" + port);
         }
