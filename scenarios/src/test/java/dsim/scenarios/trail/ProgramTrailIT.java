@@ -69,7 +69,7 @@ class ProgramTrailIT {
     @Test
     void showsTheLostMessageAndTheOneFaultOfManyThatLostIt() throws IOException {
         String cuts = Stream.of("0.4", "1.4", "2.4", "4.9", "6.4", "7.4")
-                .map(at -> "{at: " + at + "s, for: 200ms, cut: {from: a, to: b}}")
+                .map(at -> "{at: " + at + "s, for: 200ms, random: true, cut: {from: a, to: b}}")
                 .collect(Collectors.joining(", "));
 
         List<JsonNode> story = story("expect: [{finally: exactly-once}]\nfaults: [" + cuts + "]");
