@@ -136,7 +136,7 @@ final class ElectionTable implements ReportObserver {
     private static String costOfOnly(ObservedElection election, String messages) {
         String cost = messages + " " + election.phrase();
         if (election.hasSeveralOccasions()) {
-            return "Overlapping elections cost " + cost + ".";
+            return "Electing a leader costs " + cost + ".";
         }
         return election.repeatedWinner()
                 .map(winner -> "Repeated elections cost " + cost + ": " + winner.host() + " wins "
