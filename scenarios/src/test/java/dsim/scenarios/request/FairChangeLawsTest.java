@@ -216,6 +216,19 @@ class FairChangeLawsTest {
     }
 
     @Test
+    void aParameterOfSeveralAlgorithmsChangesAllTheirGroups() {
+        String saved = dsim().digest("run cristian-lab --out saved");
+        String changed = dsim().digest("run cristian-lab --set nodes.server.params.dialect=ntp"
+                + " --set nodes.phone.params.dialect=ntp --set nodes.laptop.params.dialect=ntp");
+
+        JsonNode diff = dsim().json("diff saved --dialect ntp");
+
+        assertEquals(changed, dsim().digest("run saved --dialect ntp"));
+        assertTrue(diff.required("a").asString().endsWith(saved));
+        assertTrue(diff.required("b").asString().endsWith(changed));
+    }
+
+    @Test
     void aSweepOffersTheRunThatHasFailed() {
         JsonNode sweep = dsim().json(
                         "sweep bully-leader-crash --crash p3@30s+1s --loss 40% --seeds 1..1 --vary faults[1].at=40s");
@@ -233,8 +246,7 @@ class FairChangeLawsTest {
         "bully-leader-crash, --kill p3@5s+10s, --crash p3@5s+10s",
         "bully-leader-crash, --crash p3@30, --crash p3@30s",
         "bully-leader-crash, --duplicate 30%, --set network.duplicate=30%",
-        "bully-leader-crash, --join p3@2s, --set nodes.p3.start=2s",
-        "cristian-lab, --dialect ntp, --set nodes.server.params.dialect=ntp --set nodes.phone.params.dialect=ntp --set nodes.laptop.params.dialect=ntp"
+        "bully-leader-crash, --join p3@2s, --set nodes.p3.start=2s"
     })
     void anOfferedCommandDoesWhatWasAsked(String scenario, String typed, String meant) {
         String saved = dsim().digest("run " + scenario + " --out saved");
