@@ -12,33 +12,26 @@ import dsim.scenarios.trail.Causes;
 import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The listener that makes a run {@linkplain CauseSearch search for its causes}. A repetition of that run gets the same causes without a search. */
 public final class Investigation implements CauseFinder {
 
-    private final Function<String, Optional<Latency>> shippedLatency;
+    private final AlgorithmRegistry registry;
     private Optional<Causes> causes = Optional.empty();
 
-    /** For a browser, which cannot read the shipped scenarios. */
-    public Investigation() {
-        this.shippedLatency = name -> Optional.empty();
-    }
-
-    /** Also suspects a latency that differs from the latency of the shipped scenario. */
     public Investigation(AlgorithmRegistry registry) {
-        this.shippedLatency = name -> latencyOf(name, registry);
+        this.registry = registry;
     }
 
     @Override
     public Optional<Causes> causesOf(RunResult run, List<? extends TraceSink> listeners) {
         causes = causes.or(() -> Symptom.of(run)
                 .map(symptom -> new CauseSearch(run, symptom, listeners)
-                        .causes(shippedLatency.apply(run.scenario().name()))));
+                        .causes(shippedLatency(run.scenario().name()))));
         return causes;
     }
 
-    private static Optional<Latency> latencyOf(String name, AlgorithmRegistry registry) {
+    private Optional<Latency> shippedLatency(String name) {
         if (!registry.scenarios().has(name)) {
             return Optional.empty();
         }

@@ -25,7 +25,6 @@ import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.compile.Untested;
 import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
-import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.request.RandomWindow;
@@ -103,13 +102,14 @@ public final class PageSimulator {
             String name, String yaml, ImmutableMap<String, String> settings, String source, ParseResult parsed) {
         Scenario scenario = parsed.orThrow();
         Changes changes = Changes.in(new Changes(settings).asOverrides());
-        DrawnRun drawn = DrawnRun.of(scenario, progress(scenario), new Investigation());
+        DrawnRun drawn = DrawnRun.of(scenario, progress(scenario));
         Command command = source.isEmpty()
                 ? command(name + ".yaml", yaml, ImmutableMap.of(), drawn)
                 : command(source, yaml, settings, drawn);
         Document report = Untested.of(parsed.setAside())
                 .addTo(drawn.report()
                         .overrides(changes.asOverrides())
+                        .edits(edits(yaml, changes.values()))
                         .next(command)
                         .document());
         ScenarioDraft draft = changes.withoutOutdatedProse(parsed.draft().orElseThrow());
@@ -139,12 +139,9 @@ public final class PageSimulator {
     }
 
     private static Command command(String source, String yaml, ImmutableMap<String, String> settings, DrawnRun drawn) {
-        ResourceLoader file = ResourceLoader.only(source, yaml.getBytes(StandardCharsets.UTF_8));
-        Tree.Mapping scenario =
-                ScenarioReader.merged(source, file, Overrides.none()).orElseThrow();
+
         ImmutableList.Builder<String> words = ImmutableList.<String>builder().add("dsim", "run", source);
-        settings.forEach((path, value) -> words.addAll(
-                path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value)));
+        edits(yaml, settings).forEach(edit -> words.addAll(edit.given().words()));
         // --crash and --partition would lengthen the run, but a click before its end does not.
         boolean addsFault = words.build().stream()
                 .anyMatch(word ->
@@ -153,6 +150,24 @@ public final class PageSimulator {
             words.add("--until", Quantity.DURATION.text(drawn.result().virtualNanos()));
         }
         return new Command(words.build());
+    }
+
+    /** The settings with the options that a user would type for them. */
+    private static List<Edit> edits(String yaml, ImmutableMap<String, String> settings) {
+        String name = "page.yaml";
+        ResourceLoader file = ResourceLoader.only(name, yaml.getBytes(StandardCharsets.UTF_8));
+        Tree.Mapping scenario =
+                ScenarioReader.merged(name, file, Overrides.none()).orElseThrow();
+        List<Edit> edits = new ArrayList<>();
+        settings.forEach((path, value) -> {
+            List<String> words =
+                    path.equals("seed") ? List.of("--seed", value) : ShortOption.arguments(scenario, path, value);
+            for (int i = 0; i < words.size(); i += 2) {
+                edits.add(
+                        new Edit(Edit.Author.USER, new Edit.Given(words.get(i), words.get(i + 1)), path + "=" + value));
+            }
+        });
+        return edits;
     }
 
     /**
