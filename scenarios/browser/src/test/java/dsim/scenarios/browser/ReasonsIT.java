@@ -175,7 +175,7 @@ class ReasonsIT extends WithVisitor {
     void theGainOfACycleMakesWayForItsRatesInASmallPicture() throws IOException, InterruptedException {
         String cycle = "drawn().marks.find(mark => mark.labelPoint)";
         visitor.open("run arbitrage-slow-line");
-        visitor.resize(1366, 670);
+        visitor.resize(1366, 600);
         visitor.sees("$('.stage').offsetHeight < 340");
 
         reach(cycle, 3);
