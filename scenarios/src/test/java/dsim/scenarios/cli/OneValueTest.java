@@ -81,7 +81,9 @@ class OneValueTest {
                         .sum());
         assertTrue(read("r.csv").contains("election.count,," + elections + ","));
         assertTrue(read("r.csv").contains("election.messages,," + messages + ","));
-        for (String text : List.of(brief, details, read("r.html"))) {
+        // The short answer of a failure has its causes in place of the cost.
+        boolean hasFailed = json.get("verdict").asString().equals("fail");
+        for (String text : hasFailed ? List.of(details, read("r.html")) : List.of(brief, details, read("r.html"))) {
             Matcher cost = COST.matcher(text.replaceAll("[\\s\\h]+", " "));
             assertTrue(cost.find(), brief);
             assertEquals(List.of(elections, messages), List.of(count(cost.group(1)), count(cost.group(2))));

@@ -217,7 +217,8 @@ class FairChangeLawsTest {
 
     @Test
     void aParameterOfSeveralAlgorithmsChangesAllTheirGroups() {
-        String saved = dsim().digest("run cristian-lab --out saved");
+        dsim().digest("run cristian-lab --out saved");
+        String saved = dsim().digest("run saved --until 20s"); // NTP makes the lab last that long
         String changed = dsim().digest("run cristian-lab --set nodes.server.params.dialect=ntp"
                 + " --set nodes.phone.params.dialect=ntp --set nodes.laptop.params.dialect=ntp");
 
