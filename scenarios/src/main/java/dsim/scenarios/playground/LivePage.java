@@ -13,6 +13,7 @@ import dsim.reports.print.SpaceTimePage;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -25,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -67,6 +69,15 @@ public final class LivePage {
             } catch (MalformedURLException e) {
                 throw new AssertionError(e);
             }
+        }
+    }
+
+    /** The simulator is most of a page's size, so it gets the best compression. */
+    private static final class SmallestGzip extends GZIPOutputStream {
+
+        SmallestGzip(OutputStream target) throws IOException {
+            super(target);
+            def.setLevel(Deflater.BEST_COMPRESSION);
         }
     }
 
@@ -186,7 +197,7 @@ public final class LivePage {
 
     private static byte[] compressed(byte[] bytes) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+        try (GZIPOutputStream out = new SmallestGzip(compressed)) {
             out.write(bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
