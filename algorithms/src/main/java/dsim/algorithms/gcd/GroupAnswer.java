@@ -1,7 +1,6 @@
 package dsim.algorithms.gcd;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.election.ElectionObservation;
@@ -230,7 +229,8 @@ final class GroupAnswer implements ReportObserver {
     }
 
     private String guess(ProcessId leader) {
-        ProcessId weakest = Iterables.getLast(ranked());
+        List<ProcessId> members = ranked();
+        ProcessId weakest = members.get(members.size() - 1);
         boolean mayBeWeakest = !own.containsKey(weakest) && !weakest.equals(leader);
         return "The leader is only a guess: a COORDINATOR has arrived that names no sender, and no answer confirms "
                 + leader + "."
