@@ -31,6 +31,11 @@ public record Facts(String key, String title, ImmutableList<Fact> facts) impleme
         return new Facts(key, title, ImmutableList.copyOf(facts));
     }
 
+    /** Internal: facts without a heading. In JSON, they are members of the report's own object. */
+    public static Facts topLevel(Fact... facts) {
+        return of("", "", facts);
+    }
+
     /** A fact whose name is the same in JSON and for people. */
     public static Fact fact(String name, Object value) {
         return new Fact(name, name, value);

@@ -87,7 +87,7 @@ public sealed interface Value
 
         /** Returns a section that contains only these fields. */
         public Section asSection() {
-            return Facts.of("", "", new Facts.Fact("", "", this));
+            return Facts.topLevel(new Facts.Fact("", "", this));
         }
     }
 

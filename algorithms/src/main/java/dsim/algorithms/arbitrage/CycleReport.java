@@ -136,9 +136,7 @@ final class CycleReport implements ReportObserver {
     private ImmutableList<Section> marketSections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (config.hasFee()) {
-            sections.add(Facts.of(
-                    "",
-                    "",
+            sections.add(Facts.topLevel(
                     new Facts.Fact("fee", "", Value.of(config.chargedFee().share(), 6))));
         }
         sections.add(Answer.of(lowerFees(), latePrices()));

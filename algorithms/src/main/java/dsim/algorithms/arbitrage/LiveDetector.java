@@ -177,7 +177,7 @@ final class LiveDetector implements LiveObserver {
                                         ? "The report lists the first " + Numbers.grouped(LISTED_MAX)
                                                 + " opportunities."
                                         : "")
-                        .showing(Facts.of("", "", warning())),
+                        .showing(Facts.topLevel(warning())),
                 DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
     }
 

@@ -56,9 +56,7 @@ final class UppercaseCall implements LiveObserver {
     @Override
     public ImmutableList<Section> sections() {
         return answer.map(text -> ImmutableList.<Section>of(
-                        Facts.of(
-                                "",
-                                "",
+                        Facts.topLevel(
                                 Facts.fact("answer", text),
                                 new Facts.Fact(
                                         "missingBytes",

@@ -51,9 +51,7 @@ class PrintersTest {
             Status.FAIL,
             "1 of 2 checks failed",
             ImmutableList.of(
-                    Facts.of(
-                            "",
-                            "",
+                    Facts.topLevel(
                             new Fact("seed", "", new Value.Whole(new BigInteger("18446744073709551615"))),
                             Facts.fact("question", Value.of("Does \u001b[31mp3\u001b[0m lead?\nFAKE")),
                             Facts.fact("duration", new Value.Time(3_140_159_265L)),
@@ -337,7 +335,7 @@ class PrintersTest {
     @Test
     void wordTheVerdictByAHintAndNotByAKey() {
         Document report =
-                Document.of("Class", Status.VACUOUS, "why", List.of(Facts.of("", "", Facts.fact("studentGroups", 3))));
+                Document.of("Class", Status.VACUOUS, "why", List.of(Facts.topLevel(Facts.fact("studentGroups", 3))));
         Document hinted = report.with(new Hint.VerdictWord(Status.VACUOUS, "open"));
 
         assertTrue(TextPrinter.print(report.with(Hint.VerdictWord.NO_RESULT)).contains("VACUOUS"));

@@ -120,7 +120,7 @@ public final class RunDiff {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         ComparedMetrics compared = ComparedMetrics.of(a.result(), a.results(), b.results());
         sections.add(
-                Facts.of("", "", run("a", a), run("b", b)),
+                Facts.topLevel(run("a", a), run("b", b)),
                 checks(a, b),
                 metrics("Metrics that differ, " + a.span().beside(b.span()), compared.different()));
         ImmutableList<String> warnings = Stream.of(a, b)

@@ -151,11 +151,8 @@ public final class SavedComparison {
         Parting parting = Parting.of(events(other, between), events(now.scenario(), between));
         if (parting.nanos().isPresent()) {
             sentences.add(parting.sentence(name, "this run"));
-            sections.add(Facts.of(
-                    "",
-                    "",
-                    new Facts.Fact(
-                            "partsAtNanos", "", new Value.Time(parting.nanos().getAsLong()))));
+            sections.add(Facts.topLevel(new Facts.Fact(
+                    "partsAtNanos", "", new Value.Time(parting.nanos().getAsLong()))));
         } else {
             sentences.add("The runs part after event " + Numbers.grouped(between.after()) + ".");
         }

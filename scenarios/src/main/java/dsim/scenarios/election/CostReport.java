@@ -32,7 +32,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         } else {
             sections.add(answer.showing(byType(Fold.NEVER)).leadingWith(1), chart(), costs(""), byType(""));
         }
-        sections.add(Facts.of("", "", new Facts.Fact("afterCrash", "", experiment.crashesLeader())), sizes());
+        sections.add(Facts.topLevel(new Facts.Fact("afterCrash", "", experiment.crashesLeader())), sizes());
         return new Document(
                 "Cost of the election in " + name,
                 Status.NONE,

@@ -56,9 +56,7 @@ public final class ExplorationReport {
     public Document document(List<Section> failure, boolean isInterrupted) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(
-                Facts.of(
-                        "",
-                        "",
+                Facts.topLevel(
                         new Facts.Fact("scenario", "", scenario.name()),
                         new Facts.Fact("runs", "", total(Search.Level::runs)),
                         new Facts.Fact("complete-bound", "", complete < 0 ? Value.NONE : Value.of(complete))),

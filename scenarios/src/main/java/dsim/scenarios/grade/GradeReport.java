@@ -69,9 +69,7 @@ public record GradeReport(
         int passed = results.count(Mark.Result.PASSED);
         int open = results.count(Mark.Result.OPEN);
         List<Section> sections = new ArrayList<>();
-        sections.add(Facts.of(
-                "",
-                "",
+        sections.add(Facts.topLevel(
                 new Facts.Fact("scenario", "", scenario),
                 new Facts.Fact("seeds", "", seeds.size()),
                 new Facts.Fact("passed", "", passed),

@@ -146,7 +146,7 @@ public final class LiveRunReport {
                 .filter(section ->
                         !(section instanceof Answer || section instanceof SpaceTime || taken.contains(section.key())))
                 .forEach(sections::add);
-        sections.add(Facts.of("", "", Facts.fact("result", own.title() + ": " + own.summary())));
+        sections.add(Facts.topLevel(Facts.fact("result", own.title() + ": " + own.summary())));
         // JSON keeps the command's data, and has a verdict even if the command judges nothing.
         sections.add(new Value.Fields(() -> JsonPrinter.object(own)).asSection());
         sections.add(new Value.Fields(
@@ -242,7 +242,7 @@ public final class LiveRunReport {
         }
         long nanos = findings.delay().toNanos();
         return answering(
-                report.with(Facts.of("", "", new Fact("hostDelayNanos", "", new Value.Time(nanos)))),
+                report.with(Facts.topLevel(new Fact("hostDelayNanos", "", new Value.Time(nanos)))),
                 "dsim fell up to " + RunReport.time(nanos)
                         + " behind on this machine, which may have caused timeouts.");
     }

@@ -85,9 +85,7 @@ public record Divergence(
     ImmutableList<Section> sections() {
         Results now = Results.of(again);
         return ImmutableList.of(
-                Facts.of(
-                        "",
-                        "",
+                Facts.topLevel(
                         Facts.fact("why", why()),
                         new Facts.Fact("reproducedBy", isUnexplained() ? "" : "reproduced by", origin)),
                 table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),

@@ -33,9 +33,7 @@ public final class ReplayReport {
     public static Document of(Verification verification) {
         Replay replay = verification.replay();
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(Facts.of(
-                "",
-                "",
+        sections.add(Facts.topLevel(
                 Facts.fact(
                         "recorded", run(replay.record().marks(), replay.record().digest())),
                 Facts.fact("now", run(replay.again().marks(), replay.again().digest())),
@@ -73,9 +71,7 @@ public final class ReplayReport {
     /** Reports the stored results of a record that cannot be replayed, because its algorithm lacks some data. */
     public static Document ofStored(RecordedRun run, MissingResourceException missing) {
         Results results = run.stored().results();
-        Facts facts = Facts.of(
-                "",
-                "",
+        Facts facts = Facts.topLevel(
                 Facts.fact("recorded", run(run.record().marks(), run.record().digest())),
                 Facts.fact("by", RecordedRun.versions(run.stored().origin())),
                 Facts.fact("needs", missing.getKey()));
@@ -128,9 +124,7 @@ public final class ReplayReport {
     /** The report for a live run. */
     public static Document of(LiveReplayRun replay, Divergence divergence) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(Facts.of(
-                "",
-                "",
+        sections.add(Facts.topLevel(
                 Facts.fact(
                         "recorded",
                         Numbers.counted(replay.steps(), "step") + " in "
@@ -143,7 +137,7 @@ public final class ReplayReport {
                                 + divergence.again().digest()),
                 Facts.fact("by", RecordedRun.versions(divergence.origin()))));
         if (replay.isModified()) {
-            sections.add(Facts.of("", "", Facts.fact("why", "the record was modified")));
+            sections.add(Facts.topLevel(Facts.fact("why", "the record was modified")));
         } else {
             sections.addAll(divergence.sections()).add(effects(replay));
         }
@@ -173,13 +167,9 @@ public final class ReplayReport {
     private static ImmutableList<Section> step(LiveReplayRun.Difference difference) {
         Step recorded = difference.recorded();
         return ImmutableList.of(
-                Facts.of(
-                        "",
-                        "",
-                        Facts.fact(
-                                "step",
-                                recorded.node() + " at " + RunReport.time(recorded.atNanos()) + ": "
-                                        + recorded.input())),
+                Facts.topLevel(Facts.fact(
+                        "step",
+                        recorded.node() + " at " + RunReport.time(recorded.atNanos()) + ": " + recorded.input())),
                 new Listing(
                         "recordedEffects",
                         "Recorded effects",

@@ -165,12 +165,9 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                                 + Numbers.fixed(study.fit().alpha(), 2) + " for the values from "
                                 + Numbers.exact(study.fit().xMin()) + " up.",
                         finding)
-                .showing(Facts.of(
-                        "",
-                        "",
-                        words().stream()
-                                .filter(fact -> shown.contains(fact.label()))
-                                .toArray(Fact[]::new)));
+                .showing(Facts.topLevel(words().stream()
+                        .filter(fact -> shown.contains(fact.label()))
+                        .toArray(Fact[]::new)));
     }
 
     public Document document() {

@@ -119,9 +119,7 @@ final class BlockReport {
                 ? Optional.empty()
                 : Optional.of(TamperedBlock.of(options, block, context, progress));
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        sections.add(Facts.of(
-                "",
-                "",
+        sections.add(Facts.topLevel(
                 new Fact("network", "", network()),
                 new Fact(
                         "height",
@@ -224,7 +222,7 @@ final class BlockReport {
                         ? "To see a rejection, run the next command. With its payee, the hash misses the target."
                         : "");
         Answer shown = answer.showing(
-                Facts.of("", "", new Fact("", "hash", block.hash())), shortTransactions(), beforeAndAfter(it));
+                Facts.topLevel(new Fact("", "hash", block.hash())), shortTransactions(), beforeAndAfter(it));
         Answer whole = shown.showing(reactions.brief());
         return it.isUndetected() ? whole.leadingWith(1) : whole;
     }

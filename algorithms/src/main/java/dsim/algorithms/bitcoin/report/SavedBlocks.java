@@ -57,9 +57,7 @@ final class SavedBlocks {
                 "Blocks of Bitcoin's main network",
                 Status.PASS,
                 "the blocks 0 to " + height + " are verified" + outcome,
-                List.of(Facts.of(
-                        "",
-                        "",
+                List.of(Facts.topLevel(
                         Facts.fact("height", height),
                         Facts.fact("hash", chain.get(height).hash()),
                         file)));

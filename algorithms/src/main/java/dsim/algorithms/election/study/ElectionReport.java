@@ -214,7 +214,7 @@ record ElectionReport(
                                     + row.trial().difference(row.measured()))
                             .collect(toImmutableList())));
         }
-        sections.add(Facts.of("", "", new Fact("exact", "", wrong.isEmpty())));
+        sections.add(Facts.topLevel(new Fact("exact", "", wrong.isEmpty())));
         sections.add(new Paragraphs(
                 "notes",
                 "Notes",

@@ -80,7 +80,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         }
         bySize.forEach(ofSize -> sections.add(messagesByKind(ofSize)));
         sections.add(
-                Facts.of("", "", new Facts.Fact("starter", "", starterWord())),
+                Facts.topLevel(new Facts.Fact("starter", "", starterWord())),
                 notes(bySize),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
         if (!hasRoomForCommand()) {

@@ -403,7 +403,7 @@ final class LiveSession {
                 .map(file -> withLimit(file, report))
                 .orElse(report);
         return recorder.filter(file -> !file.isLost())
-                .map(file -> noted.with(Facts.of("", "", Facts.fact("record", file.says())))
+                .map(file -> noted.with(Facts.topLevel(Facts.fact("record", file.says())))
                         .withNext(Iterables.concat(report.next(), usesOfRecording())))
                 .orElse(noted);
     }
