@@ -42,7 +42,7 @@ class EncodedScenariosTest {
         return Streams.concat(
                 smallScenarios().map(name -> Arguments.of(name, List.of())),
                 inDialects("gcd-greetings", dsim.algorithms.gcd.Dialect.values()),
-                inDialects("gossip-lab", dsim.algorithms.gossip.lab.Dialect.values()),
+                inDialects("gossip-lab", dsim.algorithms.gossip.wire.Dialect.values()),
                 inDialects("chord-join-and-query", dsim.algorithms.chord.wire.Dialect.values()),
                 inDialects("cristian-lab", TimeFormat.Dialect.values()),
                 inDialects("berkeley-course-mistakes", CourseFormat.Dialect.values()));

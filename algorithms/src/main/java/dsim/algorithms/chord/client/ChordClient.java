@@ -67,7 +67,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
         }
 
         /** The named cells of each entry, by key. */
-        ImmutableMap<String, ImmutableMap<String, String>> rows() {
+        public ImmutableMap<String, ImmutableMap<String, String>> rows() {
             return table.map(CsvTable::rows)
                     .orElseGet(() -> ImmutableMap.of(key.orElseThrow(), ImmutableMap.of("value", value.orElseThrow())));
         }

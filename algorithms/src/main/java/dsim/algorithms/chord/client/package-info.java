@@ -1,5 +1,5 @@
 /**
- * Clients that store a table or ask for a value, and the reports of live runs.
+ * Clients that store a table or ask for a value.
  *
  * <p>{@code ChordClient} is the actor. It is no member of the ring, and sends its requests to a member.
  *

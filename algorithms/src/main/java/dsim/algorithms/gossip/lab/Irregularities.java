@@ -2,7 +2,8 @@ package dsim.algorithms.gossip.lab;
 
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.algorithms.gossip.lab.LabMessage.Unknown;
+import dsim.algorithms.gossip.wire.LabMessage;
+import dsim.algorithms.gossip.wire.LabMessage.Unknown;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -3,9 +3,10 @@ package dsim.algorithms.gossip.lab;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.algorithms.gossip.lab.LabMessage.Accept;
-import dsim.algorithms.gossip.lab.LabMessage.Connect;
-import dsim.algorithms.gossip.lab.LabMessage.Form;
+import dsim.algorithms.gossip.wire.LabMessage;
+import dsim.algorithms.gossip.wire.LabMessage.Accept;
+import dsim.algorithms.gossip.wire.LabMessage.Connect;
+import dsim.algorithms.gossip.wire.LabMessage.Form;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -1,9 +1,10 @@
 package dsim.algorithms.gossip.lab;
 
 import dsim.actor.Address;
-import dsim.algorithms.gossip.lab.Dialect.Habit;
-import dsim.algorithms.gossip.lab.LabMessage.Form;
-import dsim.algorithms.gossip.lab.LabMessage.LivenessRequest;
+import dsim.algorithms.gossip.wire.Dialect;
+import dsim.algorithms.gossip.wire.Dialect.Habit;
+import dsim.algorithms.gossip.wire.LabMessage.Form;
+import dsim.algorithms.gossip.wire.LabMessage.LivenessRequest;
 
 /**
  * A neighbour of a {@link LabPeer}, with the number of liveness requests that it has missed in a row. Some published programs never answer

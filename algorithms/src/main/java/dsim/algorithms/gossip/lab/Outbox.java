@@ -2,11 +2,13 @@ package dsim.algorithms.gossip.lab;
 
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.algorithms.gossip.lab.Dialect.Habit;
-import dsim.algorithms.gossip.lab.LabMessage.Connect;
-import dsim.algorithms.gossip.lab.LabMessage.Gossip;
-import dsim.algorithms.gossip.lab.LabMessage.LivenessRequest;
-import dsim.algorithms.gossip.lab.LabMessage.Register;
+import dsim.algorithms.gossip.wire.Dialect;
+import dsim.algorithms.gossip.wire.Dialect.Habit;
+import dsim.algorithms.gossip.wire.LabMessage;
+import dsim.algorithms.gossip.wire.LabMessage.Connect;
+import dsim.algorithms.gossip.wire.LabMessage.Gossip;
+import dsim.algorithms.gossip.wire.LabMessage.LivenessRequest;
+import dsim.algorithms.gossip.wire.LabMessage.Register;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;

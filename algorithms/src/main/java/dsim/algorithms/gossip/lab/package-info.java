@@ -1,6 +1,7 @@
 /**
- * The gossip assignment as published programs speak it: texts over TCP. {@link dsim.algorithms.gossip.lab.Dialect} is the table of
- * their texts, {@link dsim.algorithms.gossip.lab.LabSeed} and {@link dsim.algorithms.gossip.lab.LabPeer} are the actors.
+ * The actors of the gossip assignment, {@code LabSeed} and {@code LabPeer}, which can talk to published programs.
+ *
+ * <p>Their messages are in {@code wire}, because each message knows its dialect.
  *
  * <p>Internal: may change in any release.
  */

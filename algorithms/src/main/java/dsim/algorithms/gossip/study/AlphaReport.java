@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ObjectArrays;
-import dsim.algorithms.gossip.metrics.QuotedFit;
+import dsim.algorithms.gossip.history.QuotedFit;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.document.Column;
 import dsim.document.Document;

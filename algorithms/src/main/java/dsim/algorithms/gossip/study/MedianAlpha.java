@@ -1,6 +1,6 @@
 package dsim.algorithms.gossip.study;
 
-import dsim.algorithms.gossip.metrics.QuotedFit;
+import dsim.algorithms.gossip.history.QuotedFit;
 import dsim.document.Numbers;
 import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;

@@ -4,8 +4,8 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dsim.algorithms.gossip.history.QuotedFit;
 import dsim.algorithms.gossip.lab.LabPeer;
-import dsim.algorithms.gossip.metrics.QuotedFit;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.algorithms.gossip.protocol.PeerConfig;
 import dsim.document.Answer;

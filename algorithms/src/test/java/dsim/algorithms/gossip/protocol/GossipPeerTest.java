@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithms.gossip.metrics.Classroom;
+import dsim.algorithms.gossip.history.Classroom;
 import dsim.algorithms.gossip.protocol.Attachment.Rule;
 import dsim.algorithms.gossip.protocol.GossipMessage.Accept;
 import dsim.algorithms.gossip.protocol.GossipMessage.Connect;

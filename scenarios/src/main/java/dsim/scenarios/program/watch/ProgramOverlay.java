@@ -6,7 +6,9 @@ import com.google.common.primitives.ImmutableIntArray;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.gossip.metrics.OverlayGraph;
+import dsim.algorithms.gossip.history.OverlayGraph;
+import dsim.algorithms.gossip.report.GossipAnswer;
+import dsim.algorithms.gossip.report.OverlayPictures;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Emphasis;
@@ -72,13 +74,13 @@ public final class ProgramOverlay extends OverlayGraph {
         @Override
         public ImmutableList<Section> sections() {
             Answer answer = overlay.degrees().length > 0
-                    ? overlay.answer()
+                    ? GossipAnswer.ofGraph(overlay)
                     : Emphasis.PROBLEM.of(
                             "The overlay is empty, because no peer is running at the end. Choose a 'stop.at' at"
                                     + " which the peers run.");
             return ImmutableList.<Section>builder()
                     .add(answer)
-                    .addAll(overlay.pictures())
+                    .addAll(OverlayPictures.of(overlay))
                     .build();
         }
     }
@@ -134,12 +136,12 @@ public final class ProgramOverlay extends OverlayGraph {
     }
 
     @Override
-    protected int[] degrees() {
+    public int[] degrees() {
         return Arrays.stream(graph()).mapToInt(neighbours -> neighbours.length).toArray();
     }
 
     @Override
-    protected List<GraphDiagram.Node> nodes() {
+    public List<GraphDiagram.Node> nodes() {
         List<String> peers = peersAmong(started);
         return peers.stream()
                 .map(peer -> new GraphDiagram.Node(

@@ -1,0 +1,139 @@
+package dsim.algorithms.chord.history;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.check.Condition;
+import dsim.check.Judged;
+import dsim.check.Measurement;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+
+/** Counts lookups, and compares each with the owner at the time of its end: {@code lookups-right}. */
+public final class LookupStatistics implements Condition {
+
+    /** Up to so many lookups are counted in the answer, instead of being given as a share. */
+    private static final int FEW_LOOKUPS = 20;
+
+    private final RingView ring = new RingView();
+    private final TreeMap<Integer, Long> byHops = new TreeMap<>();
+    private long asked;
+    private long askedWithOwner;
+    private long lookups;
+    private long failures;
+    private long timeouts;
+    private String firstWrong = "";
+    private long firstWrongNanos;
+
+    @Override
+    public void on(TraceEvent event) {
+        ring.on(event);
+        if (event.subject() instanceof LookedUp lookup) {
+            lookups++;
+            timeouts += lookup.timeouts();
+            Optional<Peer> right = ring.owner(lookup.id());
+            Optional<Peer> found = lookup.owner();
+            if (found.isPresent() && (found.equals(right) || !ring.isObserved(found.get()))) {
+                byHops.merge(lookup.hops(), 1L, Long::sum);
+                asked += lookup.hops();
+                askedWithOwner += lookup.hopsWithOwner();
+            } else {
+                failures++;
+                if (firstWrong.isEmpty()) {
+                    firstWrongNanos = event.timeNanos();
+                    firstWrong = "a lookup by " + RingCheck.name(lookup.self()) + " found "
+                            + lookup.owner().map(RingCheck::name).orElse("no owner") + ", but "
+                            + right.map(owner -> "the key belonged to " + RingCheck.name(owner))
+                                    .orElse("the ring has no member");
+                }
+            }
+        }
+    }
+
+    @Override
+    public boolean holds() {
+        return failures == 0;
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(lookups, "lookup"));
+    }
+
+    @Override
+    public String explanation() {
+        return firstWrong.isEmpty() ? lookups + " lookups found the owner" : firstWrong;
+    }
+
+    /** Members asked by successful lookups: the mean by both conventions, and quantiles without the owner. */
+    public Measurement pathLength() {
+        long found = lookups - failures;
+        return found == 0
+                ? Measurement.NONE
+                : Measurement.of(
+                        found,
+                        (double) asked / found,
+                        ImmutableMap.of(
+                                "without-owner", (double) asked / found,
+                                "with-owner", (double) askedWithOwner / found,
+                                "p1", quantile(found, 0.01),
+                                "p50", quantile(found, 0.5),
+                                "p99", quantile(found, 0.99)));
+    }
+
+    private double quantile(long found, double share) {
+        long rank = (long) StrictMath.ceil(share * found);
+        long seen = 0;
+        for (Map.Entry<Integer, Long> each : byHops.entrySet()) {
+            seen += each.getValue();
+            if (seen >= rank) {
+                return each.getKey();
+            }
+        }
+        return byHops.lastKey();
+    }
+
+    /** Members that did not answer, for each lookup. */
+    public Measurement timeouts() {
+        return lookups == 0 ? Measurement.NONE : Measurement.of(lookups, (double) timeouts / lookups);
+    }
+
+    /** The share of lookups that found no owner or a wrong one. */
+    public Measurement failures() {
+        return lookups == 0 ? Measurement.NONE : Measurement.of(lookups, (double) failures / lookups);
+    }
+
+    @Override
+    public String advice() {
+        return "Add a workload with lookups, and run until one has finished";
+    }
+
+    /** The mean length of the lookups as a sentence; empty if there was none. */
+    public String hopsInWords() {
+        OptionalDouble hops = pathLength().value();
+        String mean = Numbers.significant(hops.orElse(0), 3);
+        return hops.isEmpty()
+                ? ""
+                : "A lookup takes " + mean + (mean.equals("1") ? " hop" : " hops")
+                        + " on average, not counting the last hop to the owner.";
+    }
+
+    /** The share of wrong lookups as a sentence; empty if there was no lookup. */
+    public String failuresInWords() {
+        if (failures > 0 && lookups <= FEW_LOOKUPS) {
+            return failures + " of " + Numbers.counted(lookups, "lookup") + (failures == 1 ? " misses" : " miss")
+                    + " the owner: at " + Numbers.seconds(firstWrongNanos / 1e9) + ", " + firstWrong + ".";
+        }
+        OptionalDouble share = failures().value();
+        return share.isEmpty()
+                ? ""
+                : (share.getAsDouble() == 0
+                                ? "All lookups find"
+                                : Numbers.percent(share.getAsDouble()) + " of the lookups miss")
+                        + " the owner of the key.";
+    }
+}

@@ -1,0 +1,60 @@
+package dsim.algorithms.chord.history;
+
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.check.Condition;
+import dsim.check.Judged;
+import dsim.trace.TraceEvent;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * {@code stable-base}: since the ring first had r + 1 members, r + 1 of them have stayed. The corrected protocol is proved under this
+ * condition.
+ */
+public final class StableBase implements Condition {
+
+    private final int size;
+    private final RingView ring = new RingView();
+    private final Set<BigInteger> base = new HashSet<>();
+    private long completeAtNanos = Long.MAX_VALUE;
+
+    /**
+     * A condition.
+     *
+     * @param successors the length r of the successor lists
+     */
+    public StableBase(int successors) {
+        this.size = successors + 1;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        long changes = ring.changes();
+        ring.on(event);
+        if (ring.changes() == changes) {
+            return;
+        }
+        if (event.subject() instanceof Linked linked && event.timeNanos() <= completeAtNanos) {
+            base.add(linked.self().id());
+            completeAtNanos = base.size() >= size ? event.timeNanos() : Long.MAX_VALUE;
+        }
+        base.removeIf(id -> !ring.isMember(id));
+    }
+
+    @Override
+    public boolean holds() {
+        return completeAtNanos == Long.MAX_VALUE || base.size() >= size;
+    }
+
+    @Override
+    public Optional<Judged> judged() {
+        return Optional.of(new Judged(completeAtNanos == Long.MAX_VALUE ? 0 : base.size(), "member"));
+    }
+
+    @Override
+    public String explanation() {
+        return base.size() + " of the first members have stayed, where " + size + " are needed";
+    }
+}

@@ -1,0 +1,279 @@
+package dsim.algorithms.chord.report;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordMessage.Body;
+import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
+import dsim.algorithms.chord.protocol.ChordObservation.Dropped;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
+import dsim.algorithms.chord.protocol.ChordObservation.Left;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.ChordObservation.Stored;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.trace.TraceEvent;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Shows the members on their ring with their successors, fingers and keys, and the latest lookup. Further members of a node are marks. */
+public final class ChordAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    private static final Address KEY = Address.of("(key)", 0);
+    private static final int FEW = 30;
+    private static final int DIGITS_AMONG_FEW = 4;
+
+    /** The tables of a larger ring would make its page too large. */
+    private static final int NODES_WITH_TABLES_MAX = 200;
+
+    private final FingerTables fingers;
+    private final KeyTables keys;
+    private final double circle;
+    private final Set<Address> nodes;
+    private final boolean hasVirtualMembers;
+    private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
+
+    /** The members that have joined, but to which the ring's successors do not lead yet. */
+    private final Set<BigInteger> newcomers = new HashSet<>();
+
+    /** The member that is drawn as its node. */
+    private final Map<Address, BigInteger> first = new HashMap<>();
+
+    /** The members in other processes, of which only the identifiers are known. */
+    private final Set<Peer> elsewhere = new HashSet<>();
+
+    /**
+     * The appearances of a run.
+     *
+     * @param hasVirtualMembers whether a node may have several members
+     */
+    public ChordAppearances(ChordConfig config, List<Address> nodes, boolean hasVirtualMembers) {
+        this.fingers = new FingerTables(config);
+        this.keys = new KeyTables(config);
+        this.circle = BigInteger.ONE.shiftLeft(config.format().space().bits()).doubleValue();
+        this.nodes = new HashSet<>(nodes);
+        this.hasVirtualMembers = hasVirtualMembers;
+    }
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        fingers.on(event);
+        keys.on(event);
+        if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof Envelope envelope
+                && envelope.body() instanceof Body.Store store) {
+            return showMove(store, envelope.from(), new Peer(envelope.to(), event.node()));
+        }
+        if (event.kind() != TraceEvent.Kind.OBSERVATION && event.kind() != TraceEvent.Kind.CRASH) {
+            return ImmutableMap.of();
+        }
+        Map<Address, Appearance> changed = new LinkedHashMap<>();
+        if (event.subject() instanceof Linked linked) {
+            linked.successors().forEach(peer -> meet(peer, changed));
+            linked.predecessor().ifPresent(peer -> meet(peer, changed));
+            Linked before = members.put(linked.self().id(), linked);
+            Optional<Peer> next = successor(linked);
+            boolean isNews = event.timeNanos() > 0
+                    && (before == null || !successor(before).equals(next));
+            if (before == null && isNews && !next.equals(Optional.of(linked.self()))) {
+                newcomers.add(linked.self().id());
+            } else if (!newcomers.contains(linked.self().id())) {
+                admitSuccessors(linked);
+            }
+            changed.put(
+                    place(linked.self()),
+                    of(linked)
+                            .step(
+                                    before == null && isNews
+                                            ? name(linked.self()) + " joins the ring at id " + linked.self()
+                                            : "")
+                            .news(
+                                    isNews
+                                            ? next.map(peer -> name(linked.self()) + " takes " + name(peer)
+                                                            + " as its successor")
+                                                    .orElse("")
+                                            : ""));
+            showMemberBefore(linked.self().id(), changed);
+        } else if (event.subject() instanceof Left left) {
+            remove(left.self(), changed);
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            members.values().stream()
+                    .map(Linked::self)
+                    .filter(member -> member.address().equals(event.node()))
+                    .toList()
+                    .forEach(member -> remove(member, changed));
+        } else if (event.subject() instanceof LookedUp lookup) {
+            showLookup(lookup, changed);
+        } else if (event.subject() instanceof Fingers table) {
+            showAgain(table.self(), changed);
+        } else if (event.subject() instanceof Stored entry) {
+            showAgain(entry.self(), changed);
+        } else if (event.subject() instanceof Dropped entry) {
+            showAgain(entry.self(), changed);
+        }
+        return ImmutableMap.copyOf(changed);
+    }
+
+    private void admitSuccessors(Linked member) {
+        Optional<BigInteger> next = successor(member).map(Peer::id);
+        while (next.isPresent() && newcomers.remove(next.get())) {
+            next = next.map(members::get).flatMap(ChordAppearances::successor).map(Peer::id);
+        }
+    }
+
+    /** Shows the first key that a member hands over. A client's new value is no move, because its sender does not hold the key. */
+    private ImmutableMap<Address, Appearance> showMove(Body.Store store, Peer from, Peer to) {
+        return store.entries().stream()
+                .filter(entry -> keys.holds(from, entry.id()) && !keys.holds(to, entry.id()))
+                .findFirst()
+                .map(entry -> ImmutableMap.of(
+                        KEY,
+                        ofKey(entry.id())
+                                .step("key " + Peer.text(entry.id()) + " moves from " + name(from) + " (" + from
+                                        + ") to " + name(to) + " (" + to + "), which takes over " + entry.key())))
+                .orElse(ImmutableMap.of());
+    }
+
+    private Appearance ofKey(BigInteger id) {
+        return Appearance.of("key " + label(id)).turn(id.doubleValue() / circle);
+    }
+
+    private void showAgain(Peer member, Map<Address, Appearance> changed) {
+        Optional.ofNullable(members.get(member.id())).ifPresent(links -> changed.put(place(member), of(links)));
+    }
+
+    private void meet(Peer peer, Map<Address, Appearance> changed) {
+        if (!nodes.contains(peer.address()) && elsewhere.add(peer)) {
+            changed.put(place(peer), onRing(peer));
+        }
+    }
+
+    private void remove(Peer member, Map<Address, Appearance> changed) {
+        members.remove(member.id());
+        newcomers.remove(member.id());
+        changed.put(place(member), onRing(member).group("is no longer a member"));
+        showMemberBefore(member.id(), changed);
+    }
+
+    /** Whether its successor is right depends on the members that follow it. */
+    private void showMemberBefore(BigInteger id, Map<Address, Appearance> changed) {
+        Optional.ofNullable(members.lowerKey(id) == null ? members.lastEntry() : members.lowerEntry(id))
+                .map(Map.Entry::getValue)
+                .ifPresent(before -> changed.putIfAbsent(place(before.self()), of(before)));
+    }
+
+    private Appearance of(Linked member) {
+        Appearance appearance = onRing(member.self());
+        if (nodes.size() <= NODES_WITH_TABLES_MAX
+                && place(member.self()).equals(member.self().address())) {
+            appearance = appearance.tables(List.of(fingers.of(member), keys.of(member)));
+        }
+        Optional<Peer> successor = successor(member);
+        if (successor.isEmpty()) {
+            return appearance.wrong("has no successor");
+        }
+        appearance = appearance.pointer(place(successor.get()));
+        if (!elsewhere.isEmpty()
+                || successor.get().id().equals(idAfter(member.self().id()))) {
+            return appearance;
+        }
+        return skipsOnlyNewcomers(member.self(), successor.get())
+                ? appearance.group("does not point at the newcomer yet")
+                : appearance.wrong("its successor is not the next live member");
+    }
+
+    private boolean skipsOnlyNewcomers(Peer member, Peer successor) {
+        BigInteger id = idAfter(member.id());
+        while (newcomers.contains(id) && !id.equals(successor.id()) && !id.equals(member.id())) {
+            id = idAfter(id);
+        }
+        return id.equals(successor.id());
+    }
+
+    private BigInteger idAfter(BigInteger id) {
+        BigInteger higher = members.higherKey(id);
+        return higher == null ? members.firstKey() : higher;
+    }
+
+    private void showLookup(LookedUp lookup, Map<Address, Appearance> changed) {
+        List<Peer> route = new ArrayList<>(List.of(lookup.self()));
+        route.addAll(lookup.path());
+        lookup.owner()
+                .filter(owner -> !owner.equals(route.get(route.size() - 1)))
+                .ifPresent(route::add);
+        route.forEach(peer -> meet(peer, changed));
+        String key = "key " + Peer.text(lookup.id());
+        Appearance mark = ofKey(lookup.id())
+                .path(route.stream().map(this::place).toList())
+                .news("the lookup of " + key + " goes "
+                        + route.stream().map(ChordAppearances::name).collect(Collectors.joining(" → "))
+                        + (lookup.owner().isPresent() ? "" : " and fails"));
+        List<Appearance> hops = new ArrayList<>();
+        for (int hop = 1; hop <= lookup.path().size(); hop++) {
+            Peer asked = route.get(hop);
+            hops.add(mark.group("the latest lookup")
+                    .path(mark.path().subList(0, hop + 1))
+                    .news("hop " + hop + " towards " + key + ": from " + name(route.get(hop - 1)) + " to " + name(asked)
+                            + " (" + asked + ")" + reasonForHop(route.get(hop - 1), asked, lookup)
+                            + (hop == lookup.path().size() ? reasonForEnd(asked, lookup) : "")));
+        }
+        mark = mark.stages(hops);
+        changed.put(
+                KEY,
+                lookup.owner().isPresent()
+                        ? mark.group("the latest lookup")
+                        : mark.wrong("the latest lookup has failed"));
+    }
+
+    private String reasonForHop(Peer from, Peer to, LookedUp lookup) {
+        return Optional.ofNullable(members.get(from.id()))
+                .flatMap(member -> fingers.reasonForHop(member, to, lookup.id()))
+                .map(reason -> ", because " + reason)
+                .orElse(lookup.timeouts() > 0 ? ", the closest known member before the key that answers" : "");
+    }
+
+    private String reasonForEnd(Peer last, LookedUp lookup) {
+        return Optional.ofNullable(members.get(last.id()))
+                .flatMap(member -> lookup.owner().flatMap(owner -> fingers.reasonForEnd(member, owner, lookup.id())))
+                .map(reason -> ". " + reason)
+                .orElse("");
+    }
+
+    private static Optional<Peer> successor(Linked member) {
+        return member.successors().stream().findFirst();
+    }
+
+    private Appearance onRing(Peer member) {
+        boolean isNode = place(member).equals(member.address());
+        return Appearance.of((isNode ? "id " : name(member) + ": ") + label(member.id()))
+                .turn(member.id().doubleValue() / circle);
+    }
+
+    private String label(BigInteger id) {
+        String text = Peer.text(id);
+        return text.endsWith("…") && nodes.size() <= FEW ? text.substring(0, DIGITS_AMONG_FEW) + "…" : text;
+    }
+
+    private Address place(Peer member) {
+        return !hasVirtualMembers
+                        || first.computeIfAbsent(member.address(), node -> member.id())
+                                .equals(member.id())
+                ? member.address()
+                : Address.of("(" + member.id() + ")", 0);
+    }
+
+    private static String name(Peer member) {
+        return member.address().name();
+    }
+}

@@ -1,0 +1,93 @@
+package dsim.algorithms.chord.report;
+
+import dsim.algorithm.Sentences;
+import dsim.algorithms.chord.protocol.ChordObservation.Answered;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
+import dsim.algorithms.chord.protocol.ChordObservation.Joined;
+import dsim.algorithms.chord.protocol.ChordObservation.Left;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
+import dsim.algorithms.chord.protocol.ChordObservation.Progress;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.document.Numbers;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes a run in sentences. */
+public final class ChordNarration {
+
+    private static final int SHOWN = 3;
+
+    public static final Sentences SENTENCES = new Sentences()
+            .on(Linked.class, ChordNarration::linked)
+            .on(
+                    Fingers.class,
+                    (node, table) -> table.fingers().isEmpty()
+                            ? ""
+                            : node + " (" + table.self() + ") has fingers "
+                                    + table.fingers().stream()
+                                            .map(finger -> name(finger) + " (" + finger + ")")
+                                            .collect(Collectors.joining(", ")))
+            .on(
+                    LookedUp.class,
+                    (node, lookup) -> node + " finds that "
+                            + lookup.owner().map(ChordNarration::name).orElse("no member") + " owns "
+                            + Peer.text(lookup.id())
+                            + (lookup.path().isEmpty() ? "" : ", by asking " + names(lookup.path()))
+                            + (lookup.timeouts() == 0
+                                    ? ""
+                                    : "; " + Numbers.counted(lookup.timeouts(), "member") + " did not answer"))
+            .on(
+                    Answered.class,
+                    (node, answered) -> node + ": " + answered.request() + " " + answered.key()
+                            + (answered.keys() == 1 ? "" : " and " + Numbers.counted(answered.keys() - 1, "other"))
+                            + (answered.answer().isOk() ? result(answered) : ": the owner does not answer"))
+            .on(
+                    Progress.class,
+                    (node, progress) -> progress.keys() == 1
+                            ? ""
+                            : progress.answered() + " of " + progress.keys() + " keys are stored"
+                                    + (progress.failed() == 0 ? "" : ", but for " + progress.failed()))
+            .on(Left.class, (node, left) -> node + " (" + left.self() + ") is no longer a member")
+            .on(
+                    Joined.class,
+                    (node, joined) -> node + " (" + joined.self() + ") has joined and updated all finger tables")
+            .on(NotJoined.class, (node, none) -> node + " cannot join: " + none.reason());
+
+    private ChordNarration() {}
+
+    /** The neighbours of a node, as a clause. */
+    public static String linked(String node, Linked linked) {
+        boolean isAlone = linked.predecessor().isEmpty() && linked.successors().equals(List.of(linked.self()));
+        return node + " (" + linked.self() + ") "
+                + (isAlone
+                        ? "is a ring of one member"
+                        : "has "
+                                + linked.predecessor()
+                                        .map(peer -> "predecessor " + name(peer))
+                                        .orElse("no predecessor yet")
+                                + (linked.successors().equals(List.of(linked.self()))
+                                        ? " and is its own successor"
+                                        : " and successors "
+                                                + names(linked.successors().stream()
+                                                        .limit(SHOWN)
+                                                        .toList())));
+    }
+
+    private static String result(Answered answered) {
+        return answered.answer()
+                .value()
+                .map(value ->
+                        " = " + (value.size() == 1 ? value.values().asList().get(0) : value))
+                .orElse(answered.request().equals("get") ? ": there is no value" : "");
+    }
+
+    private static String name(Peer peer) {
+        return peer.address().name();
+    }
+
+    private static String names(List<Peer> peers) {
+        return peers.stream().map(ChordNarration::name).collect(Collectors.joining(", "));
+    }
+}

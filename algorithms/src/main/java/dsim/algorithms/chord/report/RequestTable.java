@@ -1,0 +1,202 @@
+package dsim.algorithms.chord.report;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.algorithms.chord.protocol.ChordObservation.Answered;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Emphasis;
+import dsim.document.Numbers;
+import dsim.document.Table;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The puts, gets and other requests of clients, each with the owner of its key and the path to that owner. */
+public final class RequestTable {
+
+    private static final int ROWS_MAX = 1000;
+    private static final int EXAMPLES_MAX = 2;
+
+    private static final int TEXT_MAX = 30;
+
+    private record Row(long number, String firstNode, Optional<BigInteger> id, Answered request) {}
+
+    private final Function<Peer, String> names;
+    private final List<Row> rows = new ArrayList<>();
+    private long count;
+    private long failed;
+    private final Set<String> removedKeys = new HashSet<>();
+
+    /** The reads of keys that no client has removed. */
+    private long reads;
+
+    private long readsWithValue;
+
+    /** Creates an empty table, in which a function names the members. */
+    public RequestTable(Function<Peer, String> names) {
+        this.names = names;
+    }
+
+    /**
+     * Adds a request that has ended.
+     *
+     * @param firstNode the name of the node that the client has asked
+     * @param id the identifier of the key, if it is to be shown
+     */
+    public void add(String firstNode, Optional<BigInteger> id, Answered request) {
+        count++;
+        failed += request.answer().isOk() ? 0 : 1;
+        if (request.request().equals("remove")) {
+            removedKeys.add(request.key());
+        } else if (request.request().equals("put")) {
+            removedKeys.remove(request.key());
+        } else if (isRead(request) && !removedKeys.contains(request.key())) {
+            reads++;
+            readsWithValue += request.answer().value().isPresent() ? 1 : 0;
+        }
+        if (rows.size() < ROWS_MAX) {
+            rows.add(new Row(count, firstNode, id, request));
+        }
+    }
+
+    List<String> keys() {
+        return rows.stream().map(row -> row.request.key()).toList();
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    /** The table for the whole report. */
+    public Table table() {
+        return table(count > ROWS_MAX ? "The first " + Numbers.counted(ROWS_MAX, "request") : "Requests", rows);
+    }
+
+    /** Sums up the requests, and shows examples: failures first, and then reads, because a read also shows what was stored. */
+    public Answer answer() {
+        List<Row> examples = examples();
+        String summary = count == 1 && failed == 0 ? ownerInWords(rows.get(0)) : countsInWords();
+        return Emphasis.CONCLUSION.of(summary).showing(table("", examples));
+    }
+
+    private List<Row> examples() {
+        return rows.stream()
+                .sorted(Comparator.comparing((Row row) -> row.request.answer().isOk())
+                        .thenComparing(row -> !isRead(row.request)))
+                .limit(EXAMPLES_MAX)
+                .sorted(Comparator.comparingLong(Row::number))
+                .toList();
+    }
+
+    private static boolean isRead(Answered request) {
+        return request.request().equals("get");
+    }
+
+    private String countsInWords() {
+        if (count == 0) {
+            return "";
+        }
+        String requests = "ring answers " + Numbers.counted(count, "request")
+                + (failed == 0 ? "." : ", " + Numbers.grouped(failed) + " of them with a failure.");
+        if (reads == 0) {
+            return "The " + requests;
+        }
+        return (readsWithValue == reads
+                        ? "Every read finds a value"
+                        : "A value is found by " + Numbers.grouped(readsWithValue) + " of "
+                                + Numbers.counted(reads, "read"))
+                + (removedKeys.isEmpty() ? "" : ", apart from removed keys") + "; in all, the " + requests;
+    }
+
+    /** Names the owner at the end of the run, if an example shows a former owner of its key. Else the sentence is empty. */
+    String newOwner(Function<String, Optional<Peer>> ownerOfKey) {
+        for (Row row : examples()) {
+            Optional<String> now = ownerOfKey.apply(row.request.key()).map(names);
+            boolean isOfValue = isRead(row.request) || row.request.request().equals("put");
+            if (isOfValue && now.isPresent() && owner(row.request).isPresent() && !now.equals(owner(row.request))) {
+                return "At the end, " + key(row) + " belongs to " + now.get() + " instead.";
+            }
+        }
+        return "";
+    }
+
+    private String ownerInWords(Row row) {
+        int hops = row.request.answer().path().size();
+        return owner(row.request)
+                .map(owner -> "The lookup finds the owner " + owner + " after " + Numbers.counted(hops, "hop")
+                        + (hops == 0 ? "." : ", not counting the last hop to the owner."))
+                .orElse("");
+    }
+
+    private Table table(String title, List<Row> shown) {
+        return Table.of("chordRequests", title, shown)
+                .words("request", "request", row -> row.request.request())
+                .words("key", "", row -> row.request.key())
+                .words(
+                        "id",
+                        "",
+                        row -> row.id.filter(any -> row.request.keys() == 1).map(Peer::text))
+                .numbers("keys", "", row -> row.request.keys())
+                .words("", "key", RequestTable::key)
+                .words("result", "result", row -> result(row.request))
+                .words("owner", "owner", row -> owner(row.request))
+                .with(Column.below("path", "path"), this::path)
+                .build();
+    }
+
+    private static String key(Row row) {
+        if (row.request.keys() > 1) {
+            return Numbers.counted(row.request.keys(), "key");
+        }
+        String key = row.request.key();
+        return Ascii.truncate(key, TEXT_MAX, "…")
+                + row.id
+                        .map(Peer::text)
+                        .filter(id -> !id.equals(key))
+                        .map(id -> " (" + id + ")")
+                        .orElse("");
+    }
+
+    private static String result(Answered request) {
+        if (!request.answer().isOk()) {
+            return "failed";
+        }
+        return switch (request.request()) {
+            case "put" -> "stored";
+            case "remove" -> "removed";
+            case "get" ->
+                request.answer()
+                        .value()
+                        .map(cells -> Ascii.truncate(
+                                String.join(", ", Iterables.filter(cells.values(), cell -> !cell.isEmpty())),
+                                TEXT_MAX,
+                                "…"))
+                        .orElse("no value");
+            default -> "found";
+        };
+    }
+
+    /** A request with several keys has no single owner. */
+    private Optional<String> owner(Answered request) {
+        return request.answer().owner().filter(any -> request.keys() == 1).map(names);
+    }
+
+    private String path(Row row) {
+        List<String> stops = new ArrayList<>(List.of(row.firstNode));
+        if (row.request.keys() == 1) {
+            stops.addAll(Lists.transform(row.request.answer().path(), names::apply));
+        }
+        owner(row.request)
+                .filter(owner -> !owner.equals(Iterables.getLast(stops)))
+                .ifPresent(stops::add);
+        return String.join(" → ", stops);
+    }
+}

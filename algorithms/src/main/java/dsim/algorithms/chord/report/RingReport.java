@@ -1,0 +1,274 @@
+package dsim.algorithms.chord.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.actor.Address;
+import dsim.algorithms.chord.history.LastJoin;
+import dsim.algorithms.chord.history.LookupStatistics;
+import dsim.algorithms.chord.history.RingCheck;
+import dsim.algorithms.chord.history.RingView;
+import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordObservation.Answered;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
+import dsim.algorithms.chord.protocol.Peer;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Emphasis;
+import dsim.document.Facts;
+import dsim.document.Numbers;
+import dsim.document.Paragraphs;
+import dsim.document.RingDiagram;
+import dsim.document.RingDiagram.Link;
+import dsim.document.RingDiagram.Node;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The answer of a simulated or live ring: the requests of clients, the members at the end, and their finger tables. */
+public final class RingReport implements ReportObserver {
+
+    /** In a larger ring only the members that the lookup passes are named, and only their fingers are shown. */
+    private static final int NAMED = 40;
+
+    /** Identifiers of at most so many bits are shown beside the names of members and keys. */
+    static final int SHORT_BITS = 10;
+
+    /** Successors in a table. */
+    private static final int SUCCESSORS = 4;
+
+    private final BigDecimal circle;
+    private final RingView ring = new RingView();
+
+    private final ChordConfig config;
+    private final FingerTables fingers;
+    private final RequestTable requests = new RequestTable(this::nameWithId);
+    private final LookupStatistics statistics = new LookupStatistics();
+
+    /** The member at which the latest lookup of each node began. */
+    private final Map<Address, Peer> origins = new HashMap<>();
+
+    /** The last lookup of each length. */
+    private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
+
+    private final LastJoin lastJoin;
+
+    /** The running nodes that have tried to join in vain, each with its reason. */
+    private final Map<Address, String> outside = new LinkedHashMap<>();
+
+    public RingReport(ChordConfig config) {
+        this.config = config;
+        this.fingers = new FingerTables(config);
+        this.lastJoin = new LastJoin(config.format().space(), ring);
+        this.circle =
+                new BigDecimal(BigInteger.ONE.shiftLeft(config.format().space().bits()));
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        ring.on(event);
+        fingers.on(event);
+        lastJoin.on(event);
+        statistics.on(event);
+        if (event.subject() instanceof Linked linked) {
+            origins.putIfAbsent(event.node(), linked.self());
+            outside.remove(event.node());
+        } else if (event.subject() instanceof NotJoined failed) {
+            outside.put(event.node(), failed.reason());
+        } else if (event.subject() instanceof LookedUp lookup) {
+            origins.put(event.node(), lookup.self());
+            lookup.owner().ifPresent(found -> lookups.put(lookup.path().size(), lookup));
+        } else if (event.subject() instanceof Answered request) {
+            onAnswered(event.node(), request);
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+
+            outside.remove(event.node());
+        }
+    }
+
+    /** A client only repeats the answer of its node, except in the dialects of the course, where the client asks the owner itself. */
+    private void onAnswered(Address node, Answered request) {
+        Peer origin = origins.get(node);
+        if (origin != null || config.format().isOfCourse()) {
+            requests.add(
+                    origin == null ? node.host() : nameWithId(origin),
+                    areIdsShort() ? Optional.of(config.idOf(request.key())) : Optional.empty(),
+                    request);
+        }
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        List<Peer> members = ring.members().stream().map(Linked::self).toList();
+        if (members.isEmpty()) {
+            return ImmutableList.of();
+        }
+        Optional<LookedUp> lookup = lookups.descendingMap().values().stream()
+                .filter(each -> members.containsAll(route(each)))
+                .findFirst();
+        List<Peer> named = members.size() <= NAMED
+                ? members
+                : lookup.map(RingReport::route).orElse(ImmutableList.of()).stream()
+                        .distinct()
+                        .toList();
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        sections.add(diagram(members, named, lookup), table(named));
+        lookup.ifPresent(shown -> sections.add(Facts.of(
+                "lookup",
+                "A lookup",
+                Facts.fact("identifier", Peer.text(shown.id())),
+                Facts.fact("way", names(route(shown), " → ")),
+                Facts.fact("asked", shown.hops()),
+                Facts.fact("asked with the owner", shown.hopsWithOwner()),
+                Facts.fact("timeouts", shown.timeouts()))));
+        Linked example = ImmutableList.copyOf(ring.members())
+                .get(lookup.map(shown -> members.indexOf(shown.self())).orElse(0));
+        Table fingerTable = fingers.of(example);
+        Answer summary = Answer.of(lookup.map(this::way).orElse(""), statistics.hopsInWords());
+        String join = config.begin() == ChordConfig.Beginning.EMPTY ? lastJoin.inWords(this::nameWithId) : "";
+        String collisions = requests.isEmpty() ? "" : config.format().collisionWarning(requests.keys());
+
+        sections.add(
+                requests.table(),
+                fingerTable,
+                requests.answer(),
+                Emphasis.CONCLUSION.of(
+                        isWhollyObserved() ? requests.newOwner(key -> ring.owner(config.idOf(key))) : ""),
+                Emphasis.PROBLEM.of(outside.isEmpty() ? "" : outsiders(), collisions),
+                requests.isEmpty() ? Answer.of(join) : Emphasis.DETAIL.of(join),
+                Answer.of(state()));
+        if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
+            return sections.add(summary).build();
+        }
+        return sections.add(new Paragraphs("", "Lookups", summary.sentences()), fingers.brief(example))
+                .build();
+    }
+
+    private String outsiders() {
+        Map.Entry<Address, String> first = outside.entrySet().iterator().next();
+        return first.getKey().host()
+                + (outside.size() > 1 ? " and " + Numbers.counted(outside.size() - 1, "other node") : "")
+                + " could not join (" + first.getValue() + "), and so cannot serve requests.";
+    }
+
+    /** Judges the lookups and the ring. Of a live ring with members in other processes, only the neighbours are known. */
+    private String state() {
+        return isWhollyObserved()
+                ? (statistics.failuresInWords() + " At the end, "
+                                + RingCheck.oneRing(ring, this::name)
+                                        .orElse(
+                                                ring.members().size() == 1
+                                                        ? "the ring has one member"
+                                                        : "the members form one ring")
+                                + ".")
+                        .strip()
+                : "At the end, "
+                        + ChordNarration.linked(
+                                "the node", ring.members().iterator().next()) + ".";
+    }
+
+    private boolean isWhollyObserved() {
+        return ring.members().stream()
+                .flatMap(member -> member.successors().stream())
+                .allMatch(ring::isObserved);
+    }
+
+    private String way(LookedUp longest) {
+        boolean isLongest = longest.path().size() == lookups.lastKey();
+
+        return (isLongest ? "The longest lookup goes " : "One lookup goes ")
+                + route(longest).stream().map(this::nameWithId).collect(Collectors.joining(" → "))
+                + ".";
+    }
+
+    /** The members that a lookup passes, from the one that wants to know the owner to the owner. */
+    private static ImmutableList<Peer> route(LookedUp lookup) {
+        return ImmutableList.<Peer>builder()
+                .add(lookup.self())
+                .addAll(lookup.path())
+                .addAll(lookup.owner().filter(owner -> !owner.equals(lookup.self())).stream()
+                        .iterator())
+                .build();
+    }
+
+    private RingDiagram diagram(List<Peer> members, List<Peer> named, Optional<LookedUp> lookup) {
+        List<Node> nodes = new ArrayList<>();
+        ImmutableList.Builder<Link> links = ImmutableList.builder();
+        for (Peer member : members) {
+            String label = named.contains(member) ? name(member) + " · " + member : "";
+            nodes.add(new Node(label, turn(member.id()), true));
+        }
+        for (Peer member : named) {
+            for (Peer finger : fingers.fingersOf(member)) {
+                if (members.contains(finger)) {
+                    links.add(new Link(members.indexOf(member), members.indexOf(finger)));
+                }
+            }
+        }
+        lookup.ifPresent(shown -> nodes.add(new Node("key · " + Peer.text(shown.id()), turn(shown.id()), false)));
+        String shown = members.size() > NAMED ? "; of the others fingers are not shown" : "";
+        return new RingDiagram(
+                "The ring at the end",
+                "Identifiers grow clockwise. Point at a member to see its fingers" + shown + ".",
+                ImmutableList.copyOf(nodes),
+                links.build(),
+                "finger",
+                lookup.map(RingReport::route).orElse(ImmutableList.of()).stream()
+                        .map(members::indexOf)
+                        .collect(ImmutableList.toImmutableList()),
+                "way of a lookup");
+    }
+
+    private double turn(BigInteger id) {
+        return new BigDecimal(id).divide(circle, MathContext.DECIMAL64).doubleValue();
+    }
+
+    private Table table(List<Peer> named) {
+        return Table.of("ring", "Members", Iterables.filter(ring.members(), member -> named.contains(member.self())))
+                .words("member", "member", member -> name(member.self()))
+                .words("id", "identifier", Linked::self)
+                .words(
+                        "predecessor",
+                        "predecessor",
+                        member -> member.predecessor().map(this::name).orElse("–"))
+                .words(
+                        "successors",
+                        "successors",
+                        member -> names(
+                                        member.successors().stream()
+                                                .limit(SUCCESSORS)
+                                                .toList(),
+                                        " ")
+                                + (member.successors().size() > SUCCESSORS ? " …" : ""))
+                .words("fingers", "fingers", member -> names(fingers.fingersOf(member.self()), " "))
+                .build();
+    }
+
+    private String name(Peer peer) {
+        return ring.isObserved(peer) ? peer.address().host() : peer.address().toString();
+    }
+
+    private boolean areIdsShort() {
+        return config.format().space().bits() <= SHORT_BITS;
+    }
+
+    private String nameWithId(Peer member) {
+        return name(member) + (areIdsShort() ? "\u00a0(" + member.id() + ")" : "");
+    }
+
+    private String names(List<Peer> peers, String separator) {
+        return peers.stream().map(this::name).collect(Collectors.joining(separator));
+    }
+}

@@ -1,0 +1,129 @@
+package dsim.algorithms.gossip;
+
+import static dsim.algorithm.MetricDefinition.Unit.COUNT;
+import static dsim.algorithm.MetricDefinition.Unit.RATIO;
+import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
+
+import dsim.actor.Address;
+import dsim.algorithm.Aggregate;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.CheckDefinition.Trait;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.gossip.history.Deliveries;
+import dsim.algorithms.gossip.history.Failures;
+import dsim.algorithms.gossip.history.GossipChecks;
+import dsim.algorithms.gossip.history.Overlay;
+import dsim.algorithms.gossip.history.OverlayGraph;
+import dsim.algorithms.gossip.history.SeedLists;
+import dsim.algorithms.gossip.protocol.FailureDetection;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.report.DeathReports;
+import dsim.algorithms.gossip.report.GossipAnswer;
+import dsim.algorithms.gossip.report.GossipAppearances;
+import dsim.algorithms.gossip.report.OverlayReport;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The checks and metrics of gossip networks. */
+public final class GossipMetrics {
+
+    private static final Aggregate<Overlay> OVERLAY = new Aggregate<>(Overlay::new);
+    private static final Aggregate<Deliveries> DELIVERIES = new Aggregate<>(Deliveries::new);
+    private static final Aggregate<Failures> FAILURES = new Aggregate<>(Failures::new);
+    private static final Aggregate<SeedLists> SEED_LISTS = new Aggregate<>(run -> new SeedLists(run.of(OVERLAY)));
+
+    private GossipMetrics() {}
+
+    /** Adds the checks and metrics that apply to every gossip network. */
+    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks(
+            Function<C, FailureDetection> detection) {
+        return peer -> peer.check(
+                        "no-duplicate-delivery",
+                        "no peer accepts a message twice, or its own. The check is vacuous if no message was delivered",
+                        run -> GossipChecks.noDuplicateDelivery(),
+                        Trait.INVARIANT)
+                .check(
+                        "everyone-heard",
+                        "every message has reached all peers that had joined and are still up."
+                                + " The check is vacuous if no message was delivered, or if a running peer has not joined",
+                        run -> new GossipChecks.EveryoneHeard().covering(run.nodes(), Joined.class::isInstance))
+                .check(
+                        "dead-reported",
+                        "every peer that is down was removed from the list of a seed."
+                                + " The check is vacuous until a seed has removed a peer."
+                                + " It covers only peers that had a live neighbour. If no seed lists a peer any more, a neighbour only has to declare it dead",
+                        run -> new GossipChecks.DeadReported(/* needsCrash= */ true))
+                .check(
+                        "no-unreported-deaths",
+                        "like dead-reported, but it also passes if no peer crashes. The check is vacuous if no peer has a neighbour",
+                        run -> new GossipChecks.DeadReported(/* needsCrash= */ false),
+                        Trait.GIVES_WAY,
+                        Trait.TRUE_AT_FIRST)
+                .check(
+                        "no-false-deaths",
+                        "no live peer is declared dead. A restarted peer may be declared dead if it was down for one of the missed replies. The check is vacuous if no peer has a neighbour",
+                        run -> GossipChecks.noFalseDeaths(),
+                        Trait.INVARIANT)
+                .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
+                .metric(DELIVERIES.metric(
+                        "gossip.coverage",
+                        RATIO,
+                        "share of the peers up since a message began that received it",
+                        Deliveries::coverage))
+                .metric(DELIVERIES.metric(
+                        "gossip.coverage-over-time",
+                        RATIO,
+                        "coverage as a function of the time since a message began",
+                        Deliveries::coverageOverTime))
+                .metric(DELIVERIES.metric(
+                        "gossip.latency",
+                        SECONDS,
+                        "time from a message's origin to each delivery; the value is the median",
+                        Deliveries::latency))
+                .metric(FAILURES.metric(
+                        "gossip.detection",
+                        SECONDS,
+                        "time from a crash to its detection by a neighbour; the value is the longest",
+                        Failures::detection))
+                .metric(FAILURES.metric(
+                        "gossip.false-deaths", COUNT, "live neighbours that were declared dead", Failures::falseDeaths))
+                .answer(GossipAnswer::coverage)
+                .appearances(GossipAppearances::new)
+                .report("dead-peers", run -> deathReports(run, detection))
+                .reportOfAggregates(
+                        "overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES), run.of(FAILURES)));
+    }
+
+    private static <C> DeathReports deathReports(Deployment<C> run, Function<C, FailureDetection> detection) {
+        Map<Address, Integer> misses = new HashMap<>();
+        run.groups()
+                .forEach(group -> group.nodes()
+                        .forEach(node ->
+                                misses.put(node, detection.apply(group.config()).misses())));
+        int usual = detection.apply(run.config()).misses();
+        return new DeathReports(node -> misses.getOrDefault(node, usual));
+    }
+
+    /** Adds the checks and metrics that need peers which report their links, and messages which count their hops. */
+    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofLinks() {
+        return peer -> peer.check(
+                        "seeds-know",
+                        "the seeds list the correct degree of every live peer."
+                                + " The check is vacuous if a running peer is missing from the lists of all running seeds",
+                        run -> new GossipChecks.SeedsKnow().covering(run.nodes(), Joined.class::isInstance))
+                .metric(SEED_LISTS.metric(
+                        "seeds.wrong-degrees",
+                        COUNT,
+                        "entries in the lists of the seeds with a wrong degree",
+                        SeedLists::wrongDegrees))
+                .metric(DELIVERIES.metric(
+                        "gossip.hops",
+                        COUNT,
+                        "deliveries by number of links travelled; the value is the mean",
+                        Deliveries::hops))
+                .metric(DELIVERIES.metric(
+                        "gossip.redundancy", COUNT, "redundant copies per delivery", Deliveries::redundancy));
+    }
+}

@@ -1,0 +1,293 @@
+package dsim.algorithms.gossip.history;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
+import dsim.actor.Address;
+import dsim.algorithms.gossip.history.Deliveries.Duplicate;
+import dsim.algorithms.gossip.history.Failures.FalseDeath;
+import dsim.algorithms.gossip.history.SeedLists.WrongEntry;
+import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
+import dsim.algorithms.gossip.protocol.PeerId;
+import dsim.check.Condition;
+import dsim.check.Judged;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The conditions that a scenario can expect of a gossip network. */
+public final class GossipChecks {
+
+    private static final String LINK_PEERS = "Make sure that two peers can become neighbours";
+    private static final String SEND_A_MESSAGE = "Make sure that a message can reach another peer";
+
+    private GossipChecks() {}
+
+    /** No peer accepts the same message as new twice in one incarnation, nor its own. */
+    public static Condition noDuplicateDelivery() {
+        Deliveries observed = new Deliveries();
+        return Condition.of(
+                        observed,
+                        deliveries -> deliveries.duplicate().isEmpty(),
+                        deliveries -> deliveries
+                                .duplicate()
+                                .map(each ->
+                                        each.peer().host() + " accepted " + each.message() + " as new a second time")
+                                .orElseGet(() -> deliveries.count() == 0
+                                        ? "no peer accepted a message"
+                                        : "peers accepted a message " + Numbers.counted(deliveries.count(), "time")
+                                                + ", and no peer the same one twice"),
+                        deliveries -> deliveries.duplicate().map(Duplicate::peer))
+                .judging("delivery", observed::count)
+                .advising(SEND_A_MESSAGE);
+    }
+
+    /** Every message has reached its audience, and there is at least one. */
+    public static final class EveryoneHeard implements Condition {
+        private final Deliveries deliveries = new Deliveries();
+
+        @Override
+        public void on(TraceEvent event) {
+            deliveries.on(event);
+        }
+
+        @Override
+        public boolean holds() {
+            return !deliveries.messages().isEmpty() && deliveries.missing() == 0;
+        }
+
+        private Optional<Deliveries.Message> firstIncomplete() {
+            return deliveries.messages().stream()
+                    .filter(each -> each.reached < each.audience)
+                    .findFirst();
+        }
+
+        @Override
+        public String explanation() {
+            if (deliveries.messages().isEmpty()) {
+                return "no peer has originated a message"
+                        + (deliveries.hasMembers()
+                                ? ""
+                                : ", because no running peer has got its lists from the seeds and joined");
+            }
+            return firstIncomplete()
+                    .map(each -> "the message " + each.id + " has reached " + each.reached + " of " + each.audience
+                            + " peers"
+                            + gap(each))
+                    .orElseGet(() -> Numbers.counted(deliveries.messages().size(), "message")
+                            + " reached every peer that had joined");
+        }
+
+        private String gap(Deliveries.Message message) {
+            Address origin = message.origination.node();
+            if (message.reached == 0 && deliveries.hasLeft(origin)) {
+                return ", and " + origin.host() + " has crashed";
+            }
+            return deliveries
+                    .waitingFor(message)
+                    .map(peer -> message.reached == 0 ? "" : ", but not " + peer.host())
+                    .orElse("");
+        }
+
+        @Override
+        public ImmutableList<TraceEvent> facts() {
+            return firstIncomplete()
+                    .map(each -> ImmutableList.of(each.origination))
+                    .orElse(ImmutableList.of());
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(deliveries.count(), "delivery"));
+        }
+
+        /** Peers never repeat a message. So once a later message has overtaken a missing one, further deliveries do not help. */
+        @Override
+        public long progress() {
+            boolean isLost = deliveries.messages().stream()
+                    .dropWhile(each -> each.reached == each.audience)
+                    .anyMatch(each -> each.reached == each.audience);
+            return isLost
+                    ? 0
+                    : deliveries.messages().stream()
+                            .takeWhile(each -> each.reached == each.audience)
+                            .count();
+        }
+
+        @Override
+        public String advice() {
+            return SEND_A_MESSAGE;
+        }
+    }
+
+    public static Condition noFalseDeaths() {
+        Failures observed = new Failures();
+        MissedReplies missed = new MissedReplies(observed);
+        return Condition.of(
+                        missed,
+                        any -> observed.firstFalseDeath().isEmpty(),
+                        any -> observed.firstFalseDeath()
+                                .map(each -> each.detector().host() + " declared "
+                                        + each.victim().address().host() + " dead, although it was running")
+                                .orElseGet(() -> Numbers.counted(observed.linked(), "peer")
+                                        + " had neighbours, and no live one was declared dead"),
+                        any -> observed.firstFalseDeath().map(FalseDeath::detector))
+                .involving(() -> observed.firstFalseDeath().stream()
+                        .map(each -> each.victim().address())
+                        .toList())
+                .quoting(missed::facts)
+                .judging("peer", observed::linked)
+                .advising(LINK_PEERS);
+    }
+
+    /**
+     * Every peer that is down was removed from the list of a seed. Exempt are peers without a live neighbour that no peer has
+     * declared dead, and peers that were declared dead and that no seed lists any more.
+     */
+    public static final class DeadReported implements Condition {
+        private final Failures failures = new Failures();
+        private final Overlay overlay = new Overlay();
+        private Optional<PeerId> due = Optional.empty();
+        private long computedAt = -1;
+
+        /** The peers that each seed of this run lists. A seed begins with an empty list when it restarts. */
+        private final Map<Address, Set<Address>> lists = new HashMap<>();
+
+        private final Set<Address> down = new HashSet<>();
+
+        /** Whether a run without a reported crash is vacuous. Otherwise it is enough that peers have watched each other. */
+        private final boolean needsCrash;
+
+        public DeadReported(boolean needsCrash) {
+            this.needsCrash = needsCrash;
+        }
+
+        @Override
+        public void on(TraceEvent event) {
+            failures.on(event);
+            overlay.on(event);
+            if (event.subject() instanceof Registered registered) {
+                listOf(event.node()).add(registered.peer().address());
+            } else if (event.subject() instanceof Removed removed) {
+                listOf(event.node()).remove(removed.peer().address());
+            } else if (event.kind() == TraceEvent.Kind.CRASH) {
+                down.add(event.node());
+            } else if (event.kind() == TraceEvent.Kind.START) {
+                down.remove(event.node());
+                if (lists.replace(event.node(), new HashSet<>()) != null) {
+                    computedAt = -1;
+                }
+            }
+            if (event.kind() != TraceEvent.Kind.SEND && event.kind() != TraceEvent.Kind.DELIVER) {
+                long now = overlay.changes() + failures.changes();
+                if (now != computedAt) {
+                    computedAt = now;
+                    due = failures.unreported().values().stream()
+                            .filter(peer ->
+                                    failures.isDetected(peer) ? mayBeListed(peer) : overlay.isWatched(peer.address()))
+                            .findFirst();
+                }
+            }
+        }
+
+        private Set<Address> listOf(Address seed) {
+            return lists.computeIfAbsent(seed, first -> new HashSet<>());
+        }
+
+        /** If the seeds are other programs, their lists are unknown. */
+        private boolean mayBeListed(PeerId peer) {
+            return lists.isEmpty() || lists.values().stream().anyMatch(list -> list.contains(peer.address()));
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(
+                    needsCrash ? new Judged(failures.removals(), "crash") : new Judged(failures.linked(), "peer"));
+        }
+
+        @Override
+        public boolean holds() {
+            return due.isEmpty();
+        }
+
+        @Override
+        public String explanation() {
+            if (!holds()) {
+                int crashedSeeds = Sets.intersection(lists.keySet(), down).size();
+                return node().host() + " is down, and no seed has removed it"
+                        + (crashedSeeds == 0
+                                ? ""
+                                : "; " + crashedSeeds + " of " + Numbers.counted(lists.size(), "seed") + " crashed");
+            }
+            int unwatched = failures.undetected().size();
+            int unlisted = failures.unreported().size() - unwatched;
+            if (failures.crashes() == 0) {
+                return "no peer crashed";
+            }
+            return "the seeds removed " + failures.removals() + " of "
+                    + Numbers.counted(failures.crashes(), "crashed peer")
+                    + (unlisted == 0 ? "" : "; they no longer listed " + unlisted)
+                    + (unwatched == 0 ? "" : "; " + unwatched + " had no live neighbour that could report the crash");
+        }
+
+        @Override
+        public String advice() {
+            return needsCrash ? "Crash a peer that has a live neighbour" : LINK_PEERS;
+        }
+
+        @Override
+        public Address node() {
+            return due.map(PeerId::address).orElse(TraceEvent.noNode());
+        }
+    }
+
+    /** The seeds list the correct degree of every live peer. */
+    public static final class SeedsKnow implements Condition {
+        private final Overlay overlay = new Overlay();
+        private final SeedLists lists = new SeedLists(overlay);
+
+        @Override
+        public void on(TraceEvent event) {
+            overlay.on(event);
+            lists.on(event);
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(lists.compare().entries(), "entry", lists.unlisted()));
+        }
+
+        @Override
+        public boolean holds() {
+            return lists.isReported() && lists.example().isEmpty();
+        }
+
+        @Override
+        public String explanation() {
+            if (!lists.isReported()) {
+                return "no running seed has reported its list";
+            }
+            return lists.example()
+                    .map(each -> each.seed().host() + " lists "
+                            + each.entry().address().host() + " with degree "
+                            + each.entry().degree() + " instead of " + each.degree())
+                    .orElseGet(() -> "all " + lists.compare().entries() + " entries have the correct degree");
+        }
+
+        @Override
+        public ImmutableList<Address> involved() {
+            return lists.example()
+                    .map(each -> ImmutableList.of(each.entry().address()))
+                    .orElse(ImmutableList.of());
+        }
+
+        @Override
+        public Address node() {
+            return lists.example().map(WrongEntry::seed).orElse(TraceEvent.noNode());
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package dsim.algorithms.gossip.history;
+
+import com.google.common.collect.ContiguousSet;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
+import dsim.actor.Address;
+import dsim.algorithms.gossip.protocol.AddressNumbers;
+import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
+import dsim.algorithms.gossip.protocol.IntSet;
+import dsim.algorithms.gossip.protocol.PeerId;
+import dsim.document.GraphDiagram;
+import dsim.document.GraphDiagram.State;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * The graph of live peers. Two peers are linked if each has the other among its neighbours. Links to dead peers and one-sided
+ * links do not count.
+ */
+public final class Overlay extends OverlayGraph {
+
+    private final AddressNumbers numbers = new AddressNumbers();
+    private final List<Peer> peers = new ArrayList<>();
+    private long changes;
+    private IntConsumer onDegree = number -> {};
+
+    private static final class Peer {
+        private boolean hasJoined;
+        private long incarnation;
+        private int degree;
+
+        /** The number of live peers that have it among their neighbours. */
+        private int watchers;
+
+        /** Remote until it reports something itself. */
+        private State state = State.REMOTE;
+
+        /** The neighbours that the peer had when it died. */
+        private ImmutableIntArray lastNeighbours = ImmutableIntArray.of();
+
+        private final IntSet neighbours = new IntSet();
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.OBSERVATION) {
+            if (event.subject() instanceof NeighboursAdded added) {
+                int node = numberOf(event.node());
+                peers.get(node).state = State.ALIVE;
+                added.neighbours().forEach(neighbour -> add(node, numberOf(neighbour.address())));
+                change();
+            } else if (event.subject() instanceof DeclaredDead dead) {
+                declareDead(numberOf(event.node()), numberOf(dead.neighbour().address()));
+                change();
+            } else if (event.subject() instanceof Joined joined) {
+                join(event.node(), joined.self());
+                change();
+            }
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            int node = numbers.find(event.node());
+            if (node >= 0) {
+                countLinks(node, -1);
+                Peer dead = new Peer();
+                dead.state = State.DEAD;
+                dead.watchers = peers.get(node).watchers;
+                dead.lastNeighbours =
+                        ImmutableIntArray.copyOf(peers.get(node).neighbours.toArray());
+                peers.set(node, dead);
+                onDegree.accept(node);
+                change();
+            }
+        }
+    }
+
+    /** Live, the name of a node in the trace differs from the address that others know. */
+    private void join(Address node, PeerId self) {
+        int number = numberOf(self.address());
+        numbers.alias(node, number);
+        Peer peer = peers.get(number);
+        peer.state = State.ALIVE;
+        peer.incarnation = self.incarnation();
+        if (!peer.hasJoined) {
+            peer.hasJoined = true;
+            countLinks(number, 1);
+        }
+        onDegree.accept(number);
+    }
+
+    private void add(int node, int neighbour) {
+        if (peers.get(node).neighbours.add(neighbour)) {
+            countLink(node, neighbour, 1);
+        }
+    }
+
+    private void declareDead(int node, int neighbour) {
+        Peer dead = peers.get(neighbour);
+        if (dead.state == State.REMOTE) {
+            dead.state = State.DEAD;
+            dead.lastNeighbours = ImmutableIntArray.of(node);
+        }
+        if (peers.get(node).neighbours.contains(neighbour)) {
+            countLink(node, neighbour, -1);
+            peers.get(node).neighbours.remove(neighbour);
+        }
+    }
+
+    /** Adds all links of a peer to the degrees and watchers, or subtracts them. */
+    private void countLinks(int node, int sign) {
+        peers.get(node).neighbours.forEach(neighbour -> countLink(node, neighbour, sign));
+    }
+
+    private void countLink(int node, int neighbour, int sign) {
+        if (peers.get(node).hasJoined) {
+            peers.get(neighbour).watchers += sign;
+        }
+        if (isLinked(node, neighbour)) {
+            peers.get(node).degree += sign;
+            peers.get(neighbour).degree += sign;
+            onDegree.accept(node);
+            onDegree.accept(neighbour);
+        }
+    }
+
+    private boolean isLinked(int one, int other) {
+        Peer first = peers.get(one);
+        Peer second = peers.get(other);
+        return first.hasJoined
+                && second.hasJoined
+                && first.neighbours.contains(other)
+                && second.neighbours.contains(one);
+    }
+
+    private void change() {
+        changes++;
+        onGraphChanged();
+    }
+
+    /** Sets the listener that receives each peer whose degree or membership has changed. */
+    void onChange(Consumer<Address> listener) {
+        onDegree = number -> listener.accept(numbers.address(number));
+    }
+
+    /** Increases whenever the overlay changes. */
+    long changes() {
+        return changes;
+    }
+
+    private int numberOf(Address node) {
+        int number = numbers.of(node);
+        if (number == peers.size()) {
+            peers.add(new Peer());
+        }
+        return number;
+    }
+
+    /** Whether a peer has joined in this incarnation and is up. */
+    boolean isMember(PeerId peer) {
+        int number = numbers.find(peer.address());
+        return number >= 0 && peers.get(number).hasJoined && peers.get(number).incarnation == peer.incarnation();
+    }
+
+    /** Whether a live peer has this one, live or dead, among its neighbours. */
+    public boolean isWatched(Address peer) {
+        int number = numbers.find(peer);
+        return number >= 0 && peers.get(number).watchers > 0;
+    }
+
+    /** The number of links of a peer; 0 if it is unknown. */
+    int degree(Address peer) {
+        int number = numbers.find(peer);
+        return number < 0 ? 0 : peers.get(number).degree;
+    }
+
+    @Override
+    public int[] degrees() {
+        return peers.stream()
+                .filter(peer -> peer.hasJoined)
+                .mapToInt(peer -> peer.degree)
+                .toArray();
+    }
+
+    /** A view of all peers, including dead peers and the peers of other processes. */
+    @Override
+    public List<GraphDiagram.Node> nodes() {
+        return Lists.transform(ContiguousSet.closedOpen(0, peers.size()).asList(), this::node);
+    }
+
+    private GraphDiagram.Node node(int number) {
+        Peer peer = peers.get(number);
+        int[] linked = Arrays.stream(peer.neighbours.toArray())
+                .filter(other -> isLinked(number, other) || peers.get(other).state != State.ALIVE)
+                .toArray();
+        return new GraphDiagram.Node(
+                numbers.address(number).name(),
+                peer.state,
+                peer.state == State.DEAD ? peer.lastNeighbours : ImmutableIntArray.copyOf(linked));
+    }
+
+    @Override
+    protected int[][] graph() {
+        int[] positions = new int[peers.size()];
+        int size = 0;
+        for (int number = 0; number < positions.length; number++) {
+            positions[number] = size;
+            size += peers.get(number).hasJoined ? 1 : 0;
+        }
+        int[][] graph = new int[size][];
+        for (int number = 0; number < positions.length; number++) {
+            int node = number;
+            if (peers.get(node).hasJoined) {
+                graph[positions[node]] = Arrays.stream(
+                                peers.get(node).neighbours.toArray())
+                        .filter(neighbour -> isLinked(node, neighbour))
+                        .map(neighbour -> positions[neighbour])
+                        .toArray();
+            }
+        }
+        return graph;
+    }
+}

@@ -1,0 +1,141 @@
+package dsim.algorithms.gossip.history;
+
+import static dsim.algorithm.MetricDefinition.Unit.COUNT;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.Aggregate;
+import dsim.algorithm.MetricDefinition;
+import dsim.check.Measurement;
+import dsim.document.GraphDiagram;
+import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.Scale;
+import dsim.reports.stats.Tally;
+import dsim.trace.TraceSink;
+import java.util.Arrays;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+
+/** The metrics of an overlay that need only its graph. A subclass builds the graph from the events of a run. */
+public abstract class OverlayGraph implements TraceSink {
+
+    private Optional<OverlayPaths> paths = Optional.empty();
+
+    /** The metrics {@code overlay.*} of a kind of overlay. */
+    public static ImmutableList<MetricDefinition> metrics(Aggregate<? extends OverlayGraph> overlay) {
+        return ImmutableList.of(
+                overlay.metric("overlay.edges", COUNT, "links between live peers at the end", OverlayGraph::edges),
+                overlay.metric(
+                        "overlay.degrees",
+                        COUNT,
+                        "number of peers by degree at the end; the value is the mean degree",
+                        OverlayGraph::degreeDistribution),
+                overlay.metric(
+                        "overlay.alpha",
+                        COUNT,
+                        "exponent of the degrees at the end by the usual fit; the part 'quoted' is the α that the answer prints",
+                        OverlayGraph::alpha),
+                overlay.metric(
+                        "overlay.components",
+                        COUNT,
+                        "connected components of the overlay at the end",
+                        OverlayGraph::components),
+                overlay.metric(
+                        "overlay.diameter",
+                        COUNT,
+                        "diameter of the largest component at the end",
+                        OverlayGraph::diameter));
+    }
+
+    /** The neighbours of each live peer, both by their position among live peers. */
+    protected abstract int[][] graph();
+
+    /** The number of links of each live peer. */
+    public abstract int[] degrees();
+
+    /** The peers to draw, including the dead ones. */
+    public abstract List<GraphDiagram.Node> nodes();
+
+    /** Must be called whenever a peer or a link comes or goes. */
+    protected final void onGraphChanged() {
+        paths = Optional.empty();
+    }
+
+    public Tally tally() {
+        return Tally.of(degrees());
+    }
+
+    /** The exponent by the usual fit; none if all degrees are equal. */
+    Measurement alpha() {
+        Tally tally = tally();
+        return PowerLawFit.usual(Scale.CONTINUOUS, tally)
+                .map(fit -> Measurement.of(
+                        tally.n(),
+                        fit.alpha(),
+                        ImmutableMap.of(
+                                "quoted",
+                                QuotedFit.of(tally).orElseThrow().alpha(),
+                                "x-min",
+                                fit.xMin(),
+                                "tail",
+                                (double) fit.tail(),
+                                "discrete",
+                                PowerLawFit.usual(Scale.DISCRETE, tally)
+                                        .orElseThrow()
+                                        .alpha())))
+                .orElse(Measurement.NONE);
+    }
+
+    public Measurement edges() {
+        IntSummaryStatistics degrees = Arrays.stream(degrees()).summaryStatistics();
+        return Measurement.of(
+                degrees.getCount(),
+                degrees.getSum() / 2.0,
+                degrees.getCount() == 0
+                        ? ImmutableMap.of()
+                        : ImmutableMap.of(
+                                "peers", (double) degrees.getCount(),
+                                "degree-min", (double) degrees.getMin(),
+                                "degree-mean", degrees.getAverage(),
+                                "degree-max", (double) degrees.getMax()));
+    }
+
+    /** Number of peers by degree, lowest degree first; the value is the mean degree. */
+    public Measurement degreeDistribution() {
+        Map<Integer, Integer> count = new TreeMap<>();
+        Arrays.stream(degrees()).forEach(degree -> count.merge(degree, 1, Integer::sum));
+        ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
+        count.forEach((degree, number) -> parts.put(degree.toString(), (double) number));
+        return new Measurement(degrees().length, Arrays.stream(degrees()).average(), parts.buildOrThrow());
+    }
+
+    public Measurement components() {
+        return Measurement.of(
+                paths().components(), paths().components(), ImmutableMap.of("largest", (double) paths().largest()));
+    }
+
+    /**
+     * Diameter of the largest component. Exact if its parts {@code least} and {@code most} agree, as they do in overlays of
+     * moderate size; otherwise there is no value.
+     */
+    Measurement diameter() {
+        OverlayPaths now = paths();
+        return now.largest() == 0
+                ? Measurement.NONE
+                : new Measurement(
+                        now.largest(),
+                        now.least() < now.most() ? OptionalDouble.empty() : OptionalDouble.of(now.least()),
+                        ImmutableMap.of("least", (double) now.least(), "most", (double) now.most()));
+    }
+
+    private OverlayPaths paths() {
+        if (paths.isEmpty()) {
+            paths = Optional.of(OverlayPaths.of(graph()));
+        }
+        return paths.get();
+    }
+}

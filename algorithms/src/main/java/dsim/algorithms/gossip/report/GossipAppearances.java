@@ -1,0 +1,166 @@
+package dsim.algorithms.gossip.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithm.Deployment;
+import dsim.algorithms.gossip.protocol.GossipCopy;
+import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
+import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
+import dsim.algorithms.gossip.protocol.Liveness;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Shows the links of each peer and the list of each seed. The story has the joins, the missed replies, the reports and the removals. */
+public final class GossipAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    /** Among more nodes there are no labels, and later joins are not told. */
+    private static final int FEW = 40;
+
+    /** The story follows only so many neighbours of a silent peer, and so many replies that each of them misses. */
+    private static final int TOLD_MAX = 3;
+
+    private static final ImmutableList<String> ORDINALS = ImmutableList.of("first", "second", "third");
+
+    private static final class Node {
+        /** The neighbours of a peer, or the list of a seed. */
+        private final Set<Address> peers = new LinkedHashSet<>();
+
+        /** The liveness requests to each neighbour since its last reply. */
+        private final Map<String, Integer> unanswered = new LinkedHashMap<>();
+
+        /** The gossip message that the peer has forwarded last, and so certainly knows. */
+        private Optional<Object> forwarded = Optional.empty();
+
+        /** Only the first duplicate of a peer gets a step, because a run has thousands. */
+        private boolean hasShownDuplicate;
+    }
+
+    private final Map<Address, Node> nodes = new HashMap<>();
+
+    /** For each silent peer, the neighbours that the story follows. */
+    private final Map<String, Set<String>> witnesses = new HashMap<>();
+
+    private int joins;
+
+    public GossipAppearances(Deployment<?> run) {
+        run.nodes().forEach(node -> nodes.put(node, new Node()));
+    }
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+
+        Node node = nodes.get(event.node());
+        if (node == null) {
+            return ImmutableMap.of();
+        }
+        TraceEvent.Kind kind = event.kind();
+        if (kind == TraceEvent.Kind.CRASH) {
+            nodes.put(event.node(), new Node());
+            witnesses.remove(event.node().host());
+        } else if (kind == TraceEvent.Kind.SEND && event.subject() instanceof Liveness.Request) {
+            node.unanswered.merge(event.peer().host(), 1, Integer::sum);
+        } else if (kind == TraceEvent.Kind.DELIVER && event.subject() instanceof Liveness.Reply reply) {
+            node.unanswered.remove(event.peer().host());
+            reply.author().map(Address::name).ifPresent(node.unanswered::remove);
+        } else if (kind == TraceEvent.Kind.TIMER
+                && event.subject() instanceof Liveness.Timer timer
+                && timer.countsMisses()) {
+            return ImmutableMap.of(event.node(), withMisses(event.node().host(), node));
+        } else if (event.subject() instanceof GossipCopy copy && !node.hasShownDuplicate) {
+            return onCopy(event, node, Optional.of(copy.original()));
+        } else if (kind == TraceEvent.Kind.OBSERVATION) {
+            return onObservation(event.node().host(), node, event.subject())
+                    .map(appearance -> ImmutableMap.of(event.node(), appearance))
+                    .orElse(ImmutableMap.of());
+        }
+        return ImmutableMap.of();
+    }
+
+    private Optional<Appearance> onObservation(String name, Node node, Object observation) {
+        if (observation instanceof NeighboursAdded added) {
+            added.neighbours().forEach(neighbour -> node.peers.add(neighbour.address()));
+            return Optional.of(ofPeer(node));
+        } else if (observation instanceof Joined joined) {
+            joins++;
+            return Optional.of(ofPeer(node)
+                    .news(joins > FEW ? "" : name + " joins with " + Numbers.counted(joined.links(), "link")));
+        } else if (observation instanceof DeclaredDead death) {
+            String dead = death.neighbour().address().name();
+            node.peers.remove(death.neighbour().address());
+            Integer missed = node.unanswered.remove(dead);
+            String report = missed == null
+                    ? name + " reports " + dead + " dead"
+                    : missed(name, missed, dead) + ", and reports it dead";
+            return Optional.of(ofPeer(node).news(follows(name, dead) ? report : ""));
+        } else if (observation instanceof Registered registered) {
+            node.peers.add(registered.peer().address());
+            return Optional.of(ofSeed(node));
+        } else if (observation instanceof Removed removed) {
+            node.peers.remove(removed.peer().address());
+            return Optional.of(ofSeed(node)
+                    .news(name + " removes " + removed.peer().address().name()));
+        }
+        return Optional.empty();
+    }
+
+    private ImmutableMap<Address, Appearance> onCopy(TraceEvent event, Node node, Optional<Object> message) {
+        if (event.kind() == TraceEvent.Kind.SEND) {
+            node.forwarded = message;
+        } else if (event.kind() == TraceEvent.Kind.DELIVER && node.forwarded.equals(message)) {
+            node.hasShownDuplicate = true;
+            return ImmutableMap.of(
+                    event.node(),
+                    ofPeer(node)
+                            .step(event.node().host() + " stops a duplicate from "
+                                    + event.peer().host() + ", because it already knows this message"));
+        }
+        return ImmutableMap.of();
+    }
+
+    private Appearance withMisses(String name, Node node) {
+        Appearance peer = ofPeer(node);
+        return node.unanswered.entrySet().stream()
+                .filter(silent -> silent.getValue() <= TOLD_MAX && follows(name, silent.getKey()))
+                .findFirst()
+                .map(silent -> peer.step(name + " misses the " + ORDINALS.get(silent.getValue() - 1) + " reply from "
+                                + silent.getKey() + " to its liveness requests")
+                        .news(missed(name, silent.getValue(), silent.getKey())))
+                .orElse(peer);
+    }
+
+    private static String missed(String name, int replies, String silent) {
+        return name + " has missed " + DeathReports.replies(replies) + " from " + silent;
+    }
+
+    /** Lets the story follow a neighbour of a silent peer if there is room, and returns whether it does. */
+    private boolean follows(String neighbour, String silent) {
+        Set<String> followed = witnesses.computeIfAbsent(silent, first -> new HashSet<>());
+        if (followed.size() < TOLD_MAX) {
+            followed.add(neighbour);
+        }
+        return followed.contains(neighbour);
+    }
+
+    /** A hub lists only its first links. The peers at the other ends list the rest. */
+    private Appearance ofPeer(Node peer) {
+        return Appearance.of(nodes.size() > FEW ? "" : Numbers.counted(peer.peers.size(), "link"))
+                .links(peer.peers.stream().limit(2 * FEW).toList());
+    }
+
+    private static Appearance ofSeed(Node seed) {
+        return Appearance.of("lists " + Numbers.counted(seed.peers.size(), "peer"));
+    }
+}

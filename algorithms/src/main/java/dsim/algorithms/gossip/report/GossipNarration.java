@@ -1,0 +1,69 @@
+package dsim.algorithms.gossip.report;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithm.Sentences;
+import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
+import dsim.algorithms.gossip.protocol.GossipObservation.Delivered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.protocol.GossipObservation.ListReported;
+import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
+import dsim.algorithms.gossip.protocol.GossipObservation.Originated;
+import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
+import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
+import dsim.algorithms.gossip.protocol.GossipObservation.SeedsUnresponsive;
+import dsim.algorithms.gossip.protocol.PeerId;
+import dsim.document.Numbers;
+import java.util.stream.Collectors;
+
+/** Describes what seeds and peers report. */
+public final class GossipNarration {
+    private static final int NAMED = 5;
+
+    public static final Sentences SENTENCES = describe(new Sentences());
+
+    private GossipNarration() {}
+
+    /** Adds the sentences about every gossip network. */
+    public static Sentences describe(Sentences sentences) {
+        return sentences
+                .on(Registered.class, (node, registered) -> node + " registers " + name(registered.peer()))
+                .on(
+                        Removed.class,
+                        (node, removed) -> node + " removes " + name(removed.peer()) + ", which was reported dead")
+                .on(
+                        ListReported.class,
+                        (node, report) -> node + " lists "
+                                + Numbers.counted(report.peers().size(), "peer"))
+                .on(
+                        SeedsUnresponsive.class,
+                        (node, silent) -> node + " gets no answer from " + Numbers.counted(silent.asked(), "seed")
+                                + " and tries again")
+                .on(
+                        Joined.class,
+                        (node, joined) -> node + " has joined with " + Numbers.counted(joined.links(), "neighbour"))
+                .on(NeighboursAdded.class, (node, added) -> node + " is connected to " + names(added.neighbours()))
+                .on(
+                        DeclaredDead.class,
+                        (node, dead) -> node + " declares " + name(dead.neighbour()) + " dead and informs its seeds")
+                .on(
+                        Originated.class,
+                        (node, originated) -> node + " originates message "
+                                + originated.rumour().number())
+                .on(
+                        Delivered.class,
+                        (node, delivered) -> node + " receives message "
+                                + delivered.rumour().number() + " of "
+                                + name(delivered.rumour().origin()) + " over "
+                                + Numbers.counted(delivered.hops(), "link"));
+    }
+
+    private static String names(ImmutableList<PeerId> peers) {
+        int more = peers.size() - NAMED;
+        return peers.stream().limit(NAMED).map(GossipNarration::name).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    private static String name(PeerId peer) {
+        return peer.address().name();
+    }
+}

@@ -1,0 +1,82 @@
+package dsim.algorithms.gossip.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Doubles;
+import dsim.algorithms.gossip.history.Deliveries;
+import dsim.algorithms.gossip.history.Failures;
+import dsim.algorithms.gossip.history.Overlay;
+import dsim.check.Measurement;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Axis;
+import dsim.document.Chart;
+import dsim.document.Emphasis;
+import dsim.document.Paragraphs;
+import dsim.document.Section;
+import dsim.document.Series;
+import dsim.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The statistics and pictures of a gossip run: the overlay, its degrees, and the coverage over time. The aggregates receive the events. */
+public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures) implements ReportObserver {
+
+    @Override
+    public void on(TraceEvent event) {}
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return ImmutableSet.of();
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        sections.addAll(OverlayPictures.of(overlay)).add(undetectedCrashes());
+        ImmutableList<String> statistics =
+                GossipAnswer.statistics(deliveries.hops(), deliveries.redundancy(), failures.detection());
+        // A run in which no crash is detected is about the spreading of messages, so their cost belongs to its answer.
+        sections.add(
+                failures.detection().value().isEmpty()
+                        ? new Answer(statistics, ImmutableList.of())
+                        : new Paragraphs("", "Statistics", statistics));
+        sections.add(Answer.of(GossipAnswer.duplicates(deliveries.count(), deliveries.stopped())));
+        sections.add(GossipAnswer.ofOverlay(overlay, deliveries.count() > 0));
+        Measurement coverage = deliveries.coverageOverTime();
+        if (coverage.samples() > 0) {
+            sections.add(coverage(coverage));
+        }
+        return sections.build();
+    }
+
+    private Answer undetectedCrashes() {
+        List<String> watched = new ArrayList<>();
+        List<String> alone = new ArrayList<>();
+        failures.undetected().forEach(peer -> (overlay.isWatched(peer) ? watched : alone).add(peer.host()));
+        return Emphasis.PROBLEM.of(
+                alone.isEmpty()
+                        ? ""
+                        : "Nobody reports the crash of " + DeathReports.listed(alone)
+                                + ", because no neighbour is left to notice it.",
+                watched.isEmpty()
+                        ? ""
+                        : "By the end, no neighbour has detected the crash of " + DeathReports.listed(watched) + ".");
+    }
+
+    private static Chart coverage(Measurement curve) {
+        double[] seconds =
+                curve.parts().keySet().stream().mapToDouble(Double::parseDouble).toArray();
+        return Chart.titled(
+                        "gossip.coverage-over-time",
+                        "Coverage over time",
+                        Axis.linear("time [s]"),
+                        Axis.linear("share").holding(0, 1))
+                .with(Series.line(
+                        "gossip.coverage-over-time",
+                        seconds,
+                        Doubles.toArray(curve.parts().values())))
+                .caption("The share of the peers that have a message, by the time since it began.")
+                .build();
+    }
+}
