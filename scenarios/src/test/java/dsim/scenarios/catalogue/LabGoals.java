@@ -7,7 +7,7 @@ import dsim.algorithms.arbitrage.ArbitrageObservation;
 import dsim.algorithms.bitcoin.client.ClientObservation;
 import dsim.algorithms.bitcoin.peer.PeerObservation;
 import dsim.algorithms.chord.protocol.ChordObservation;
-import dsim.algorithms.clocks.ClockObservation;
+import dsim.algorithms.clocks.protocol.ClockObservation;
 import dsim.algorithms.election.ElectionObservation;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.gcd.GcdObservation;

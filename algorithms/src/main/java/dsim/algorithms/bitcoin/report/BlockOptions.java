@@ -74,10 +74,11 @@ public record BlockOptions(
      * Names that resolve to public nodes of the main network. The prefix {@code x9.} asks for nodes with all blocks and witnesses. There are
      * three, because a seed can be down for days. Source: Bitcoin Core, {@code kernel/chainparams.cpp}.
      */
-    static final ImmutableList<String> DNS_SEEDS =
+    public static final ImmutableList<String> DNS_SEEDS =
             ImmutableList.of("x9.seed.btc.petertodd.net", "x9.dnsseed.bluematt.me", "x9.seed.mainnet.achownodes.xyz");
 
-    static final String SUBMIT_NEEDS_NODE = "dsim submits blocks only to a node that you name: give its HOST:PORT";
+    public static final String SUBMIT_NEEDS_NODE =
+            "dsim submits blocks only to a node that you name: give its HOST:PORT";
 
     public BlockOptions {
         if (height.isPresent() && suId.isPresent()) {
@@ -121,7 +122,7 @@ public record BlockOptions(
                 /* saveBlocks= */ false);
     }
 
-    OptionalInt wantedHeight() {
+    public OptionalInt wantedHeight() {
         if (saveBlocks) {
             return OptionalInt.of(MainBlocks.HEIGHT);
         }
@@ -133,7 +134,7 @@ public record BlockOptions(
      *
      * @throws IllegalArgumentException if the text is invalid
      */
-    Script payee(BitcoinNetwork of) {
+    public Script payee(BitcoinNetwork of) {
         return to.map(text -> Payee.parse(text, of)).orElse(Redirection.UNSPENDABLE);
     }
 

@@ -56,7 +56,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The report on a block: first what was changed and why nodes reject that, then the details. */
-final class BlockReport {
+public final class BlockReport {
 
     /** Transactions that people see without {@code --all}. */
     private static final int TRANSACTIONS_SHOWN = 5;
@@ -82,7 +82,7 @@ final class BlockReport {
     private ImmutableList<Section> source = ImmutableList.of();
 
     /** Creates a report. The origin consists of the arguments of {@code live bitcoin} that name the peer or the file. */
-    BlockReport(BlockOptions options, List<String> origin, Block block, ChainContext context) {
+    public BlockReport(BlockOptions options, List<String> origin, Block block, ChainContext context) {
         this.origin = origin;
         this.options = options;
         this.block = block;
@@ -92,19 +92,19 @@ final class BlockReport {
         coins.add(block, context.height());
     }
 
-    BlockReport next(Optional<BlockHeader> header) {
+    public BlockReport next(Optional<BlockHeader> header) {
         next = header;
         return this;
     }
 
     /** Sets the reactions of peers to the tampered block. */
-    BlockReport reactions(Reactions observed) {
+    public BlockReport reactions(Reactions observed) {
         reactions = observed;
         return this;
     }
 
     /** Sets the sections about the source of the block. */
-    BlockReport source(ImmutableList<Section> sections) {
+    public BlockReport source(ImmutableList<Section> sections) {
         source = sections;
         return this;
     }
@@ -114,7 +114,7 @@ final class BlockReport {
      *
      * @throws IllegalArgumentException if the block has no such transaction or output
      */
-    Document document(ProgressListener progress) {
+    public Document document(ProgressListener progress) {
         Optional<TamperedBlock> tampered = options.noTamper()
                 ? Optional.empty()
                 : Optional.of(TamperedBlock.of(options, block, context, progress));

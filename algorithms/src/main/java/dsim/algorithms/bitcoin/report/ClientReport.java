@@ -11,8 +11,8 @@ import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.TamperingFailed;
 import dsim.algorithms.bitcoin.client.Failure;
-import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
-import dsim.algorithms.bitcoin.metrics.Fetches;
+import dsim.algorithms.bitcoin.history.FetchedChain;
+import dsim.algorithms.bitcoin.history.Fetches;
 import dsim.algorithms.bitcoin.peer.PeerObservation.BlockRejected;
 import dsim.algorithms.bitcoin.tamper.Step;
 import dsim.check.ReportObserver;
@@ -91,7 +91,7 @@ public final class ClientReport implements ReportObserver {
         } else if (fetched.isPresent() && tampers(config) && obstacle.isEmpty()) {
             Fetched block = fetched.get();
             BlockReport report = new BlockReport(
-                    BlockOptions.of(config), List.of(), block.block(), FetchReport.context(config.network(), block));
+                    BlockOptions.of(config), List.of(), block.block(), FetchedChain.context(config.network(), block));
             return sections.addAll(report.reactions(reactions).sectionsOfRun())
                     .add(statistics)
                     .build();

@@ -28,7 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The deprecated JSON fields of {@code live bitcoin}. */
-final class DeprecatedFields {
+public final class DeprecatedFields {
 
     private final BitcoinNetwork network;
     private final Coins coins;
@@ -69,13 +69,13 @@ final class DeprecatedFields {
      *
      * @param reactions the fields of each row of {@code peers}
      */
-    static Section ofPeers(boolean isFetched, List<ImmutableMap<String, ?>> reactions) {
+    public static Section ofPeers(boolean isFetched, List<ImmutableMap<String, ?>> reactions) {
         return new Value.Fields(() ->
                         ImmutableMap.of("fetched", isFetched, "failed-peers", ImmutableList.of(), "peers", reactions))
                 .asSection();
     }
 
-    static ImmutableMap<String, ?> reaction(PeerReacted reacted) {
+    public static ImmutableMap<String, ?> reaction(PeerReacted reacted) {
         ImmutableMap.Builder<String, Object> fields = ImmutableMap.builder();
         fields.put("asked-for", reacted.wasRequested())
                 .put("announced", reacted.wasAnnounced())

@@ -5,7 +5,7 @@ import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
 import dsim.algorithms.bitcoin.client.ClientObservation.Submitting;
-import dsim.algorithms.bitcoin.metrics.BitcoinNarration;
+import dsim.algorithms.bitcoin.client.Failure;
 import dsim.algorithms.bitcoin.peer.PeerObservation.BlockRejected;
 import dsim.algorithms.bitcoin.wire.BitcoinMessage.Reject;
 import dsim.document.Column;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What peers do with the versions of a block that one client submits, and the reasons that they give. */
-final class Reactions implements TraceSink {
+public final class Reactions implements TraceSink {
 
     private record Row(
             Address peer,
@@ -69,7 +69,7 @@ final class Reactions implements TraceSink {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    BitcoinNarration.withoutGuess(failed.sentence())));
+                    Failure.withoutGuess(failed.sentence())));
         }
     }
 

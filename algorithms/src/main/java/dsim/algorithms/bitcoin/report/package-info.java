@@ -1,8 +1,8 @@
 /**
- * The report of {@code live bitcoin}: a block from a peer or a file, and what happens when an output is redirected.
+ * The answers, the narration and the pictures of a run.
  *
- * <p>{@code FetchReport} covers a block from a peer, and {@code FileReport} a block from a file. {@code BlockReport} describes
- * the block itself.
+ * <p>{@code ClientReport} is the answer of a scenario. {@code BlockReport} describes a block, and the effects of redirecting an
+ * output.
  *
  * <p>Internal: may change in any release.
  */

@@ -1,0 +1,12 @@
+/**
+ * The live commands.
+ *
+ * <p>{@code FetchReport} covers a block from a peer, and {@code FileReport} a block from a file. {@code ServeOptions}
+ * configures a full node.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.bitcoin.live;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package dsim.algorithms.clocks.history;
+
+import dsim.algorithms.clocks.wire.PythonTime;
+import dsim.document.Numbers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Locale;
+
+/** Writes times: for reports to the microsecond, which is the resolution of the lab's protocols, and shorter for the player. */
+public final class ClockText {
+    private static final int DATE_LENGTH = "2000-01-01 ".length();
+
+    private static final int HALF_MICRO_NANOS = 500;
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1000 * MILLI;
+    private static final long MINUTE = 60 * SECOND;
+
+    private ClockText() {}
+
+    /** A length of time, such as {@code 26805.01 s} or {@code 2.146 ms}. */
+    public static String span(long nanos) {
+        long micros = Math.round(nanos / 1e3);
+        return micros != 0 && Math.abs(micros) < 1_000_000
+                ? Numbers.exact(micros / 1e3) + "\u00a0ms"
+                : Numbers.exact(micros / 1e6) + "\u00a0s";
+    }
+
+    public static String signed(long nanos) {
+        return (nanos > 0 ? "+" : "") + span(nanos);
+    }
+
+    public static String timeOfDay(Instant time) {
+        return PythonTime.text(time.plusNanos(HALF_MICRO_NANOS), ZoneOffset.UTC).substring(DATE_LENGTH);
+    }
+
+    /** The time of day as a clock with four decimals shows it. */
+    public static String shortTime(Instant time) {
+        String text = PythonTime.text(time, ZoneOffset.UTC).substring(DATE_LENGTH);
+        return (text + ".0000").substring(0, "00:00:00.0000".length()); // Python writes no decimals for a whole second
+    }
+
+    public static String roundedWithSign(long nanos) {
+        return (nanos < 0 ? "−" : "+") + rounded(Math.abs(nanos));
+    }
+
+    public static String rounded(long nanos) {
+        if (nanos < SECOND) {
+            return Numbers.fixed((double) nanos / MILLI, nanos < 10 * MILLI ? 2 : 1) + "\u00a0ms";
+        } else if (nanos < 2 * MINUTE) {
+            return Numbers.fixed((double) nanos / SECOND, 3) + "\u00a0s";
+        }
+        long seconds = (nanos + SECOND / 2) / SECOND;
+        return seconds / 60 + "\u00a0min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + "\u00a0s");
+    }
+
+    public static String ahead(long nanos) {
+        return rounded(Math.abs(nanos)) + (nanos < 0 ? " behind" : " ahead");
+    }
+
+    public static String seconds(Duration duration) {
+        return String.format(Locale.ROOT, "%.6f", duration.toNanos() / 1e9);
+    }
+}

@@ -1,0 +1,154 @@
+package dsim.algorithms.clocks.history;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import dsim.actor.Address;
+import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
+import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
+import dsim.check.Measurement;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+
+/** How far each clock is ahead of true time, as an observer sees it who knows the true time. */
+public final class TrueClocks implements TraceSink {
+
+    /** The order of nodes in the scenario. */
+    public static final Comparator<Address> SCENARIO_ORDER =
+            Comparator.comparingInt(Address::index).thenComparing(Comparator.naturalOrder());
+
+    private static final double MILLIS = 1e6;
+    private static final long LIVE_NANOS = Duration.ofDays(3650).toNanos();
+
+    /**
+     * A clock at one moment.
+     *
+     * @param timeNanos true time since the run began
+     * @param offsetNanos how far the clock is ahead; negative: behind
+     * @param boundNanos how far the node claims to be from the clock that it follows at most; NaN: it claims nothing
+     */
+    public record Reading(long timeNanos, long offsetNanos, double boundNanos) {
+
+        /** Live, the observer has no better clock than the nodes. Clocks of simulated runs begin near {@link TraceEvent#EPOCH}. */
+        public boolean isTrueTimeKnown() {
+            return Math.abs(offsetNanos) < LIVE_NANOS;
+        }
+
+        public boolean hasBound() {
+            return !Double.isNaN(boundNanos);
+        }
+    }
+
+    private final Map<Address, Reading> latest = new TreeMap<>(SCENARIO_ORDER);
+    private final Set<Address> corrected = new HashSet<>();
+
+    /** The hosts of the clocks that others follow. */
+    private final Set<String> references = new HashSet<>();
+
+    /** Nodes that have restarted: their clocks do not count until they are corrected again. */
+    private final Set<Address> restarted = new HashSet<>();
+
+    /** The number of clocks by the offset of their latest reading. */
+    private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
+
+    private long skewNanosMax;
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.subject() instanceof ClockRead read) {
+            Reading reading = reading(event, read);
+            read.claim().ifPresent(claim -> references.add(claim.other().host()));
+            if (reading.isTrueTimeKnown() && !restarted.contains(event.node())) {
+                forget(event.node());
+                latest.put(event.node(), reading);
+                offsets.merge(reading.offsetNanos(), 1, Integer::sum);
+                skewNanosMax = Math.max(skewNanosMax, skewNanos());
+            }
+        } else if (event.subject() instanceof Corrected) {
+            restarted.remove(event.node());
+            skewNanosMax = corrected.add(event.node()) ? 0 : skewNanosMax;
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            forget(event.node());
+            if (corrected.contains(event.node())) {
+                restarted.add(event.node());
+            }
+        }
+    }
+
+    /** The last reading of each running clock. */
+    public Map<Address, Reading> latest() {
+        return Collections.unmodifiableMap(latest);
+    }
+
+    private void forget(Address node) {
+        Reading last = latest.remove(node);
+        if (last != null) {
+            offsets.computeIfPresent(last.offsetNanos(), (offset, clocks) -> clocks > 1 ? clocks - 1 : null);
+        }
+    }
+
+    public static Reading reading(TraceEvent event, ClockRead read) {
+        return new Reading(
+                event.timeNanos(),
+                Duration.between(TraceEvent.EPOCH, read.clock()).toNanos() - event.timeNanos(),
+                read.claim().map(claim -> (double) claim.bound().toNanos()).orElse(Double.NaN));
+    }
+
+    /** The largest difference between two clocks, by their latest readings. */
+    private long skewNanos() {
+        return offsets.isEmpty() ? 0 : offsets.lastKey() - offsets.firstKey();
+    }
+
+    /** {@code clock.offset}: the offset of each clock at the end, and the largest absolute one. */
+    public Measurement offsets() {
+        Measurement signed = byNode(Reading::offsetNanos);
+        ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
+        signed.value().ifPresent(largest -> parts.put("largest-absolute", largest));
+        return new Measurement(
+                signed.samples(), signed.value(), parts.putAll(signed.parts()).buildKeepingLast());
+    }
+
+    /** {@code clock.bound}: how far each clock claims to be from another one at the end, and the largest of them. */
+    public Measurement bounds() {
+        return byNode(Reading::boundNanos)
+                .without(Iterables.filter(
+                        latest.keySet(), node -> !corrected.contains(node) && !references.contains(node.host())));
+    }
+
+    private Measurement byNode(ToDoubleFunction<Reading> nanos) {
+        ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
+        OptionalDouble largest = OptionalDouble.empty();
+        for (Map.Entry<Address, Reading> clock : latest.entrySet()) {
+            double millis = nanos.applyAsDouble(clock.getValue()) / MILLIS;
+            if (!Double.isNaN(millis)) {
+                parts.put(clock.getKey().host(), millis);
+                largest = OptionalDouble.of(Math.max(largest.orElse(0), Math.abs(millis)));
+            }
+        }
+        return largest.isEmpty()
+                ? Measurement.NONE
+                : Measurement.of(latest.size(), largest.getAsDouble(), parts.buildOrThrow());
+    }
+
+    /**
+     * {@code clock.skew}: the largest difference between two clocks since the last one was corrected for the first time; beside it
+     * that at the end.
+     */
+    public Measurement skew() {
+        return latest.size() < 2
+                ? Measurement.NONE
+                : Measurement.of(
+                        latest.size(),
+                        skewNanosMax / MILLIS,
+                        ImmutableMap.of("largest", skewNanosMax / MILLIS, "end", skewNanos() / MILLIS));
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * The facts about the clocks of a run, and the checks and metrics that read them.
+ *
+ * <p>Start at {@code TrueClocks}, which compares the clocks with the true time.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.clocks.history;
+
+import org.jspecify.annotations.NullMarked;

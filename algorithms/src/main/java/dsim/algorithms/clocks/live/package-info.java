@@ -1,0 +1,11 @@
+/**
+ * The options and reports of the live commands.
+ *
+ * <p>{@code LiveMaster} reports on the master of the Berkeley lab, and {@code LiveClock} on the other nodes.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.clocks.live;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,132 @@
+package dsim.algorithms.clocks.protocol;
+
+import dsim.actor.Actor;
+import dsim.actor.Address;
+import dsim.actor.Context;
+import dsim.actor.DisconnectCause;
+import dsim.actor.DisconnectReason;
+import dsim.algorithm.GroupContext;
+import dsim.algorithm.Param;
+import dsim.algorithms.clocks.protocol.ClockObservation.MasterDisconnected;
+import dsim.algorithms.clocks.protocol.ClockObservation.Suspicion;
+import dsim.algorithms.clocks.wire.CourseFormat;
+import dsim.algorithms.clocks.wire.CourseMessage;
+import dsim.algorithms.clocks.wire.CourseMessage.AddSeconds;
+import dsim.algorithms.clocks.wire.CourseMessage.AskOffset;
+import dsim.algorithms.clocks.wire.CourseMessage.ClockReport;
+import dsim.algorithms.clocks.wire.CourseMessage.Connected;
+import dsim.algorithms.clocks.wire.CourseMessage.OffsetReport;
+import dsim.algorithms.clocks.wire.CourseMessage.SetTo;
+import java.time.Duration;
+import java.time.Instant;
+
+/** A slave of a course's Berkeley lab: it connects to the master, reports its clock and applies the correction that it receives. */
+public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer> {
+
+    public enum Timer {
+        /** Time to report the clock to the master. */
+        REPORT,
+        /** Time to report the clock to the observer. */
+        SAMPLE,
+        /** Time for the next small step of a correction. */
+        SLEW
+    }
+
+    public record Config(
+            @Param(value = "the master", byDefault = "master", position = 1)
+            Address master,
+
+            @Param(value = "interval between reports", byDefault = "5s", min = "1ms")
+            Duration every,
+
+            @Param(value = "error added to the clock it reports", byDefault = "0s", min = "-87600h")
+            Duration offset,
+
+            @Param(value = "clock correction method", byDefault = "step")
+            Adjustment adjust,
+
+            CourseFormat format,
+
+            @Param(value = "whether the clock is first read after TCP's handshake", byDefault = "true", hidden = true)
+            boolean connectFirst) {}
+
+    private static final Duration NOTICEABLE = Duration.ofSeconds(1);
+    private static final int REVERSALS_SUSPICIOUS = 2;
+
+    private final Config config;
+    private final Context<CourseMessage, Timer> context;
+    private final ClockDiscipline<Timer> clock;
+    private Duration last = Duration.ZERO;
+
+    /** How many noticeable corrections in a row have had the opposite sign of the one before. */
+    private int reversals;
+
+    public CourseSlave(GroupContext<Config> group, Context<CourseMessage, Timer> context) {
+        this.config = group.config();
+        this.context = context;
+        this.clock = new ClockDiscipline<>(context, config.adjust(), Timer.SAMPLE, Timer.SLEW);
+    }
+
+    @Override
+    public void onStart() {
+        if (context.restoredState().isEmpty()) {
+            context.adjustClock(config.offset());
+            context.persist(true);
+        }
+        clock.sample();
+        if (config.format().dialect() == CourseFormat.Dialect.ASK) {
+            context.send(config.master(), new Connected());
+        } else if (config.connectFirst()) {
+            context.connect(config.master(), Timer.REPORT);
+        } else {
+            report();
+        }
+    }
+
+    private void report() {
+        context.send(config.master(), new ClockReport(context.now()));
+        context.setTimer(Timer.REPORT, config.every());
+    }
+
+    @Override
+    public void onMessage(Address master, CourseMessage message) {
+        Instant now = context.now();
+        if (message instanceof SetTo time) {
+            correct(master, Duration.between(now, time.time()));
+        } else if (message instanceof AddSeconds correction) {
+            correct(master, Duration.ofSeconds(correction.seconds()));
+        } else if (message instanceof AskOffset ask) {
+            context.send(
+                    master,
+                    new OffsetReport(Duration.between(ask.masterClock(), now).toSeconds()));
+        }
+    }
+
+    /** A master that adds the average brings a clock closer each time; one that subtracts it makes the clock swing. */
+    private void correct(Address master, Duration by) {
+        if (by.abs().compareTo(NOTICEABLE) > 0) {
+            boolean isReversed = !last.isZero() && by.isNegative() != last.isNegative();
+            reversals = isReversed ? reversals + 1 : 0;
+            if (reversals == REVERSALS_SUSPICIOUS) {
+                context.emit(new Suspicion(master, "subtracts the average where it should add it"));
+            }
+            last = by;
+        }
+        clock.correct(by);
+    }
+
+    @Override
+    public void onDisconnect(Address master, DisconnectReason why) {
+        context.cancelTimer(Timer.REPORT);
+        context.emit(new MasterDisconnected(master, DisconnectCause.describe(why, context.disconnectCause())));
+    }
+
+    @Override
+    public void onTimer(Timer timer) {
+        switch (timer) {
+            case REPORT -> report();
+            case SAMPLE -> clock.sample();
+            case SLEW -> clock.slew();
+        }
+    }
+}

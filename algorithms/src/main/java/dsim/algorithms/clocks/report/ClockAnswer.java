@@ -1,0 +1,298 @@
+package dsim.algorithms.clocks.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Longs;
+import dsim.actor.Address;
+import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.clocks.history.ClockAgreement;
+import dsim.algorithms.clocks.history.ClockText;
+import dsim.algorithms.clocks.history.TrueClocks;
+import dsim.algorithms.clocks.history.TrueClocks.Reading;
+import dsim.algorithms.clocks.history.UncorrectedClocks;
+import dsim.algorithms.clocks.protocol.Adjustment;
+import dsim.algorithms.clocks.protocol.BerkeleyNode;
+import dsim.algorithms.clocks.protocol.ClockObservation;
+import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
+import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
+import dsim.algorithms.clocks.protocol.CourseMaster;
+import dsim.algorithms.clocks.protocol.CourseSlave;
+import dsim.algorithms.clocks.protocol.CristianClient;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Emphasis;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Says how far the clocks differ, names the clocks that were never corrected, and shows how the corrections were computed. */
+public final class ClockAnswer implements ReportObserver {
+
+    private static final int CLIENTS_NAMED = 2;
+    private static final int NOTICEABLE_MILLIS = 200;
+
+    private final TrueClocks clocks;
+    private final Map<Address, Reading> first = new HashMap<>();
+
+    /** The last reading of each running clock. Unlike the metrics, this includes a clock that was not corrected after its restart. */
+    private final Map<Address, Reading> last = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+
+    private final Map<Address, Duration> firstCorrections = new HashMap<>();
+    private final ImmutableSet<Address> clients;
+    private final ImmutableSet<Address> fixed;
+    private final UncorrectedClocks uncorrected;
+    private final CristianWorking estimates = new CristianWorking();
+    private final BerkeleyWorking round = new BerkeleyWorking();
+    private final boolean hasHandshakes;
+    private boolean hasMaster;
+    private boolean hasFault;
+
+    /** When each client has made its last estimate. */
+    private final Map<Address, Long> lastEstimateNanos = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+
+    /** The largest skew leaves out a restarted clock until its next correction, so it then says too little. */
+    private boolean hasRestart;
+
+    /** Observes a run, whose events the clocks receive themselves. */
+    public ClockAnswer(TrueClocks clocks, SharedAggregates run) {
+        this.clocks = clocks;
+        this.fixed = Stream.<Deployment.NodeGroup<?>>concat(
+                        run.groups(CourseMaster.Config.class).stream()
+                                .filter(group -> group.config().adjust() == Adjustment.NONE),
+                        run.groups(CourseSlave.Config.class).stream()
+                                .filter(group -> group.config().adjust() == Adjustment.NONE))
+                .flatMap(group -> group.nodes().stream())
+                .collect(ImmutableSet.toImmutableSet());
+        this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
+                .anyMatch(group -> group.config().waitsForConnection());
+        this.clients = nodes(run, List.of(CristianClient.Config.class));
+        this.uncorrected = new UncorrectedClocks(
+                nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class)));
+    }
+
+    private static ImmutableSet<Address> nodes(SharedAggregates run, List<Class<? extends Record>> configs) {
+        return configs.stream()
+                .flatMap(config -> run.groups(config).stream())
+                .flatMap(group -> group.nodes().stream())
+                .collect(ImmutableSet.toImmutableSet());
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        uncorrected.on(event);
+        round.on(event);
+        if (clients.contains(event.node())) {
+            estimates.on(event);
+            if (event.subject() instanceof ClockObservation.Estimated) {
+                lastEstimateNanos.put(event.node(), event.timeNanos());
+            }
+        }
+        hasFault |= event.kind() == TraceEvent.Kind.FAULT || event.kind() == TraceEvent.Kind.CRASH;
+        if (event.subject() instanceof ClockRead read) {
+            Reading reading = TrueClocks.reading(event, read);
+            hasRestart |= first.containsKey(event.node()) && !last.containsKey(event.node());
+            first.putIfAbsent(event.node(), reading);
+            last.put(event.node(), reading);
+        } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            last.remove(event.node());
+        } else if (event.subject() instanceof Corrected corrected) {
+            firstCorrections.putIfAbsent(event.node(), corrected.by());
+        } else if (event.subject() instanceof ClockObservation.BecameMaster) {
+            hasMaster = true;
+        }
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        // A live command runs a single clock, and has an answer of its own.
+        if (last.isEmpty() || (!isTrueTimeKnown() && first.size() < 2)) {
+            return ImmutableList.of();
+        }
+        Table errors = table();
+        Table working = round.hasRound() ? withErrors(round.columnsWithMoves(fixed)) : withErrors(estimates.columns());
+        boolean showsErrors = isTrueTimeKnown()
+                && !round.hasRound()
+                && working.rows().size() + errors.rows().size() <= ClockTables.CLOCKS_MAX;
+        Answer answer = sentences(showsErrors);
+        List<Section> sections = new ArrayList<>();
+        if (!working.rows().isEmpty()) {
+            sections.add(working);
+            answer = answer.showing(ClockTables.firstRows(new Table("", "", working.columns(), 1, working.rows())));
+        }
+        if (isTrueTimeKnown() && errors.rows().size() <= ClockTables.CLOCKS_MAX) {
+            sections.add(errors);
+        }
+        sections.add(showsErrors ? answer.showing(errors) : answer);
+        return ImmutableList.copyOf(sections);
+    }
+
+    private Answer sentences(boolean showsErrors) {
+        String conclusion = isTrueTimeKnown() ? conclusion() : "";
+        boolean isSkewTold =
+                !conclusion.isEmpty() && (round.hasRound() || hasMaster || clients.size() <= CLIENTS_NAMED);
+        return Answer.in(List.of(
+                Emphasis.CONCLUSION.of(conclusion),
+                Emphasis.PROBLEM.of(
+                        uncorrected.inWords().map(clause -> clause + ".").orElse("")),
+                Answer.of(
+                        round.averageInWords(),
+                        round.attendanceInWords(),
+                        isTrueTimeKnown() ? setBack() : "",
+                        hasFault ? estimatesInWords() : "",
+                        isTrueTimeKnown() && estimates.hasLaterCorrections()
+                                ? "T belongs to a clock's first correction, and the final error to its last."
+                                : ""),
+                isSkewTold ? Emphasis.DETAIL.of(skewInWords()) : Answer.of(skewInWords()),
+                showsErrors ? Answer.of(remark()) : Emphasis.DETAIL.of(isTrueTimeKnown() ? remark() : "")));
+    }
+
+    /** Says on which time the clocks of a master agree, or else how far the clocks are off. */
+    private String conclusion() {
+        LongSummaryStatistics offsets = offsetsAtEnd().summaryStatistics();
+        long spread = offsets.getMax() - offsets.getMin();
+        String clocksLeft = last.size() < first.size() ? "running clocks" : "clocks";
+        if ((round.hasRound() || hasMaster) && last.size() > 1) {
+            return "At the end, the " + last.size() + " " + clocksLeft
+                    + (spread > ClockAgreement.TOLERANCE_NANOS
+                            ? " do not agree: they are " + ClockText.span(spread) + " apart."
+                            : (spread == 0 ? " agree" : " agree within " + ClockText.span(spread))
+                                    + ", and are on average "
+                                    + error(Math.round(offsets.getAverage() / 1e6) * 1_000_000) + ".");
+        }
+        List<String> ofClients = last.entrySet().stream()
+                .filter(clock -> clients.contains(clock.getKey()))
+                .map(clock -> clock.getKey().host() + " is off by "
+                        + ClockText.signed(clock.getValue().offsetNanos()))
+                .toList();
+        if (!ofClients.isEmpty() && ofClients.size() <= CLIENTS_NAMED) {
+            return "At the end, " + String.join(", and ", ofClients) + ".";
+        }
+        long largest = Math.max(offsets.getMax(), -offsets.getMin());
+        String off = largest == 0 ? " show" : " are up to " + ClockText.span(largest) + " off";
+        return last.size() < 2 ? "" : "At the end, the " + clocksLeft + off + " the true time.";
+    }
+
+    /** Says so if the lab's protocol has set the clocks back noticeably, although averaging keeps their average. */
+    private String setBack() {
+        double atFirst = first.values().stream()
+                .mapToLong(Reading::offsetNanos)
+                .average()
+                .orElseThrow();
+        long lostMillis = Math.round((atFirst - offsetsAtEnd().average().orElseThrow()) / 1e6);
+        return round.hasRound() && !hasMaster && last.size() == first.size() && lostMillis > NOTICEABLE_MILLIS
+                ? "The average has fallen back by " + Numbers.seconds(lostMillis / 1e3)
+                        + " since the start; this protocol ignores how long a message travels."
+                : "";
+    }
+
+    /** Lets the reader see whether the last exchanges of a few clients came before or after a fault. */
+    private String estimatesInWords() {
+        if (lastEstimateNanos.isEmpty() || clients.size() > CLIENTS_NAMED) {
+            return "";
+        }
+        return lastEstimateNanos.entrySet().stream()
+                .map(client ->
+                        client.getKey().host() + " at " + Numbers.grouped(client.getValue() / 1e9, 3) + "\u00a0s")
+                .collect(Collectors.joining(", and ", "The last usable answer reaches ", "."));
+    }
+
+    private static String error(long offsetNanos) {
+        return offsetNanos == 0
+                ? "on the true time"
+                : ClockText.span(Math.abs(offsetNanos)) + (offsetNanos < 0 ? " behind" : " ahead of")
+                        + " the true time";
+    }
+
+    private boolean isTrueTimeKnown() {
+        return first.values().stream().allMatch(Reading::isTrueTimeKnown);
+    }
+
+    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
+        if (!isTrueTimeKnown()) {
+            return working.build();
+        }
+        Map<String, String> errors = new HashMap<>();
+        last.forEach((node, reading) -> errors.put(node.host(), ClockText.signed(reading.offsetNanos())));
+        return working.numbers(
+                        "",
+                        "final error",
+                        row -> errors.getOrDefault(row.getKey().host(), "–"))
+                .build();
+    }
+
+    private String skewInWords() {
+        if (last.size() < 2) {
+            return "";
+        }
+        long[] offsets = offsetsAtEnd().toArray();
+        String atEnd = ClockText.span(Longs.max(offsets) - Longs.min(offsets));
+        if (firstCorrections.isEmpty()
+                || hasRestart
+                || !uncorrected.nodes().isEmpty()
+                || last.size() > clocks.latest().size()) {
+            return "At the end, the clocks are " + atEnd + " apart.";
+        }
+        double skewMillis = clocks.skew().value().orElseThrow();
+        String largest = ClockText.span(Math.round(skewMillis * 1e6));
+        return "After their first corrections, the clocks "
+                + (skewMillis == 0 ? "agree" : "differ by up to " + largest)
+                + (atEnd.equals(largest) ? "." : ", and at the end by " + atEnd + ".");
+    }
+
+    private String remark() {
+
+        if (hasHandshakes && hasBounds()) {
+            return "The textbook's bound is RTT/2; a claimed bound adds the time for connecting.";
+        }
+        return hasMaster && hasBounds()
+                ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."
+                : "";
+    }
+
+    private boolean hasBounds() {
+        return last.values().stream().anyMatch(Reading::hasBound);
+    }
+
+    private Table table() {
+        return Table.of("", "Errors against the true time", last.entrySet())
+                .words("", "clock", clock -> clock.getKey().host())
+                .numbers(
+                        "",
+                        "at first",
+                        clock -> Optional.ofNullable(first.get(clock.getKey()))
+                                .map(reading -> ClockText.signed(reading.offsetNanos())))
+                .numbers(
+                        "",
+                        "first correction",
+                        clock -> Optional.ofNullable(firstCorrections.get(clock.getKey()))
+                                .map(by -> ClockText.signed(by.toNanos())))
+                .numbers(
+                        "",
+                        "at the end",
+                        clock -> ClockText.signed(clock.getValue().offsetNanos()))
+                .numbers(
+                        "",
+                        hasBounds() ? "claimed bound" : "",
+                        clock -> Optional.of(clock.getValue())
+                                .filter(Reading::hasBound)
+                                .map(reading -> ClockText.span((long) reading.boundNanos())))
+                .build();
+    }
+
+    private LongStream offsetsAtEnd() {
+        return last.values().stream().mapToLong(Reading::offsetNanos);
+    }
+}

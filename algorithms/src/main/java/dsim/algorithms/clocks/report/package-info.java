@@ -1,0 +1,11 @@
+/**
+ * The answer, the charts, the narration and the pictures of a run.
+ *
+ * <p>Start at {@code ClockAnswer}.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.clocks.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package dsim.algorithms.torrent.live;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithm.Param;
+import dsim.algorithms.torrent.protocol.TrackerTier;
+import dsim.algorithms.torrent.swarm.PeerConfig;
+import java.util.Optional;
+
+/** A peer that exchanges the content of a torrent file. */
+record ClientConfig(
+        @Param(
+                value = "info-hash, size, piece size and tracker of the torrent",
+                byDefault = "0fcecd584398809e723082fc7f2bdece189570f3 20 16384 http://127.0.0.1:6969/announce")
+        TorrentSource torrent,
+
+        @Param(value = "all trackers in tiers, each with blanks between its URLs", absent = "none", hidden = true)
+        Optional<ImmutableList<TrackerTier>> trackers,
+
+        @Param(
+                value = "whether it calls listed peers between the answers of those trackers",
+                byDefault = "true",
+                hidden = true)
+        boolean redial,
+
+        PeerConfig peer) {
+
+    /** A simulated tracker is asked every few seconds, so only the lists of a torrent file's trackers are worth keeping. */
+    boolean keepsLists() {
+        return redial && trackers.isPresent();
+    }
+
+    /** The tiers, unless the peer is given a tracker that differs from its torrent's tracker. */
+    ImmutableList<TrackerTier> tiers() {
+        return trackers.filter(all -> peer.tracker().equals(torrent.tracker().address()))
+                .orElse(ImmutableList.of());
+    }
+}

@@ -1,0 +1,120 @@
+package dsim.algorithms.torrent.report;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithms.torrent.history.Distribution;
+import dsim.algorithms.torrent.history.Distribution.Party;
+import dsim.algorithms.torrent.history.Downloads;
+import dsim.algorithms.torrent.history.Downloads.Member;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.trace.TraceEvent;
+import java.util.DoubleSummaryStatistics;
+
+/** Adds a table to the report of a run: who had the file when, and how much each group of nodes has contributed. */
+public final class DistributionTable implements ReportObserver {
+
+    private static final double BITS = 8;
+    private static final double PERCENT = 100;
+    private static final double MEGABYTE = 1e6;
+
+    private final String nodes;
+    private final Distribution distribution;
+    private final Downloads downloads = new Downloads();
+
+    /**
+     * A table for one run.
+     *
+     * @param nodes names the nodes that need the file; the key of the table
+     */
+    public DistributionTable(String nodes, Distribution distribution) {
+        this.nodes = nodes;
+        this.distribution = distribution;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        downloads.on(event);
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        long end = distribution.parties().stream()
+                .flatMap(party -> downloads.members(party.nodes()).stream())
+                .filter(Member::isComplete)
+                .mapToLong(Member::completedAt)
+                .max()
+                .orElse(0);
+        Table table = Table.of(nodes, "Distribution of the file to the " + nodes, distribution.parties())
+                .words("group", "group", Party::name)
+                .numbers("nodes", "nodes", party -> party.nodes().size())
+                .numbers(
+                        "complete",
+                        "complete",
+                        party -> party.hasFile()
+                                ? party.nodes().size()
+                                : times(party).getCount())
+                .with(
+                        Column.numbers("meanTime", "mean time", "s"),
+                        party -> ifAny(party, times(party).getAverage()))
+                .with(
+                        Column.numbers("longestTime", "longest", "s"),
+                        party -> ifAny(party, times(party).getMax()))
+                .with(
+                        Column.numbers("sent", "sent by each", "MB"),
+                        party -> Value.of(
+                                sent(party)
+                                        / MEGABYTE
+                                        / Math.max(
+                                                1,
+                                                downloads.members(party.nodes()).size()),
+                                1))
+                .with(Column.numbers("uplinkUse", "uplinks used", "%"), party -> uplinkUse(party, end))
+                .build();
+        return ImmutableList.of(
+                table,
+                Answer.of(distribution.parties().stream()
+                        .filter(party -> !party.hasFile())
+                        .map(this::sentence)
+                        .toArray(String[]::new)));
+    }
+
+    private String sentence(Party party) {
+        DoubleSummaryStatistics times = times(party);
+        return "In group " + party.name() + ", the file reaches " + Numbers.grouped(times.getCount()) + " of "
+                + Numbers.counted(party.nodes().size(), "node")
+                + (times.getCount() == 0
+                        ? "."
+                        : ", in " + Numbers.grouped(times.getAverage(), 1)
+                                + "\u00a0s on average and " + Numbers.grouped(times.getMax(), 1)
+                                + "\u00a0s at most.");
+    }
+
+    private DoubleSummaryStatistics times(Party party) {
+        return downloads.members(party.nodes()).stream()
+                .filter(Member::isComplete)
+                .mapToDouble(Member::seconds)
+                .summaryStatistics();
+    }
+
+    private Value ifAny(Party party, double seconds) {
+        return times(party).getCount() == 0 ? Value.NONE : Value.of(seconds, 1);
+    }
+
+    private double sent(Party party) {
+        return downloads.members(party.nodes()).stream().mapToLong(Member::sent).sum();
+    }
+
+    private Value uplinkUse(Party party, long endNanos) {
+        double presence = downloads.members(party.nodes()).stream()
+                .mapToDouble(each -> each.presence(endNanos))
+                .sum();
+        return Double.isInfinite(party.up()) || presence == 0
+                ? Value.NONE
+                : Value.of(PERCENT * BITS * sent(party) / (party.up() * presence), 1);
+    }
+}

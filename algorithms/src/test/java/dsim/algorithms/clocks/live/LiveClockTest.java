@@ -1,0 +1,38 @@
+package dsim.algorithms.clocks.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.actor.Address;
+import dsim.algorithms.clocks.protocol.ClockObservation;
+import dsim.document.Facts;
+import dsim.document.Value;
+import dsim.trace.TraceEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class LiveClockTest {
+
+    @Test
+    void addsUpTheCorrectionsOfASlave() {
+        LiveClock clock = new LiveClock(Optional.empty(), true, Optional.empty());
+        for (long millis : List.of(40_000, 20)) {
+            clock.on(new TraceEvent()
+                    .set(
+                            TraceEvent.Kind.OBSERVATION,
+                            0,
+                            Address.of("slave", 1),
+                            new ClockObservation.Corrected(Duration.ofMillis(millis))));
+        }
+
+        assertEquals(
+                Map.of("totalCorrection", 40.02, "firstCorrection", 40.0, "correction", 0.02),
+                ((Facts) clock.sections().get(0))
+                        .facts().stream()
+                                .collect(Collectors.toMap(
+                                        Facts.Fact::key, fact -> ((Value.Quantity) fact.value()).value())));
+    }
+}
