@@ -19,6 +19,32 @@ import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.history.FailedGreetings;
+import dsim.algorithms.gcd.history.GcdTheory;
+import dsim.algorithms.gcd.history.Greetings;
+import dsim.algorithms.gcd.live.GroupModel;
+import dsim.algorithms.gcd.live.LiveBully;
+import dsim.algorithms.gcd.live.LiveClient;
+import dsim.algorithms.gcd.live.LiveServer;
+import dsim.algorithms.gcd.live.ServerWarnings;
+import dsim.algorithms.gcd.protocol.Dialect;
+import dsim.algorithms.gcd.protocol.GcdBully;
+import dsim.algorithms.gcd.protocol.GcdBullyConfig;
+import dsim.algorithms.gcd.protocol.GcdClient;
+import dsim.algorithms.gcd.protocol.GcdMember;
+import dsim.algorithms.gcd.protocol.GcdServer;
+import dsim.algorithms.gcd.protocol.GroupMessage;
+import dsim.algorithms.gcd.protocol.MessageFormat;
+import dsim.algorithms.gcd.report.GcdAppearances;
+import dsim.algorithms.gcd.report.GcdNarration;
+import dsim.algorithms.gcd.report.GreetingAnswer;
+import dsim.algorithms.gcd.report.GreetingAppearances;
+import dsim.algorithms.gcd.report.GroupAnswer;
+import dsim.algorithms.gcd.wire.AdaptiveTransport;
+import dsim.algorithms.gcd.wire.FuzzingPeer;
+import dsim.algorithms.gcd.wire.GroupTransport;
+import dsim.algorithms.gcd.wire.RawCodec;
+import dsim.algorithms.gcd.wire.RawMessage;
 import dsim.algorithms.pickle.PickleWriter;
 import dsim.algorithms.pickle.Pickled;
 import dsim.codec.Deadlines;
@@ -39,8 +65,6 @@ public final class Gcd implements AlgorithmProvider {
 
     /** Identities that a GCD accepts have 1 to 365 days. */
     private static final int MOST_DAYS = 365;
-
-    private static final long FIRST_SU_ID = 1_000_000;
 
     private static final String ANY_GREETING = "the dialect 'any' accepts the greeting of every year";
 
@@ -204,14 +228,9 @@ public final class Gcd implements AlgorithmProvider {
         for (Address node : group.allNodes()) {
             position++;
             ProcessId id = given.getOrDefault(node, new ProcessId((position - 1) % MOST_DAYS + 1L, 0));
-            all.put(node, id.suId() == 0 ? new ProcessId(id.days(), FIRST_SU_ID + position) : id);
+            all.put(node, id.suId() == 0 ? new ProcessId(id.days(), GcdServer.FIRST_SU_ID + position) : id);
         }
         return all.buildOrThrow();
-    }
-
-    /** Whether both numbers of an identity are the position of its node. */
-    static boolean isByPosition(ProcessId id) {
-        return id.suId() - FIRST_SU_ID == id.days();
     }
 
     /** A member may have to guess who has sent an announcement. Crashes can mislead it, and only a probe corrects the guess. */

@@ -3,6 +3,12 @@ package dsim.algorithms.pricefeed;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
+import dsim.algorithms.pricefeed.protocol.FeedConfig;
+import dsim.algorithms.pricefeed.protocol.FeedMessage;
+import dsim.algorithms.pricefeed.protocol.PriceFeedServer;
+import dsim.algorithms.pricefeed.report.FeedNarration;
+import dsim.algorithms.pricefeed.report.UnfinishedScript;
+import dsim.algorithms.pricefeed.wire.FeedWire;
 
 /** {@code run: pricefeed}. */
 @AlgorithmProvider.Names("pricefeed")

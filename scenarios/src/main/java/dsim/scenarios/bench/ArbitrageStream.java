@@ -1,10 +1,10 @@
 package dsim.scenarios.bench;
 
-import dsim.algorithms.arbitrage.ArbitrageConfig.Search;
-import dsim.algorithms.arbitrage.QuoteBoard;
-import dsim.algorithms.arbitrage.QuoteRules;
-import dsim.algorithms.pricefeed.Currency;
-import dsim.algorithms.pricefeed.Quote;
+import dsim.algorithms.arbitrage.protocol.ArbitrageConfig.Search;
+import dsim.algorithms.arbitrage.protocol.QuoteBoard;
+import dsim.algorithms.arbitrage.protocol.QuoteRules;
+import dsim.algorithms.pricefeed.market.Currency;
+import dsim.algorithms.pricefeed.market.Quote;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.util.concurrent.internal.InternalFutureFailureAccess;
-import dsim.algorithms.arbitrage.QuoteBoard;
+import dsim.algorithms.arbitrage.protocol.QuoteBoard;
 import dsim.sim.Simulation;
 import java.io.File;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
-import dsim.algorithms.gcd.Dialect;
+import dsim.algorithms.gcd.protocol.Dialect;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;

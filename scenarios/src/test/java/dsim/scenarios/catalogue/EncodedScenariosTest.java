@@ -41,7 +41,7 @@ class EncodedScenariosTest {
     static Stream<Arguments> cases() {
         return Streams.concat(
                 smallScenarios().map(name -> Arguments.of(name, List.of())),
-                inDialects("gcd-greetings", dsim.algorithms.gcd.Dialect.values()),
+                inDialects("gcd-greetings", dsim.algorithms.gcd.protocol.Dialect.values()),
                 inDialects("gossip-lab", dsim.algorithms.gossip.wire.Dialect.values()),
                 inDialects("chord-join-and-query", dsim.algorithms.chord.wire.Dialect.values()),
                 inDialects("cristian-lab", TimeFormat.Dialect.values()),

@@ -3,7 +3,7 @@ package dsim.scenarios.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.algorithms.pricefeed.Layout;
+import dsim.algorithms.pricefeed.protocol.Layout;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dsim.algorithms.arbitrage.exchange;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import dsim.algorithms.pricefeed.Pair;
+import dsim.algorithms.pricefeed.market.Pair;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package dsim.algorithms.arbitrage.exchange;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Observation;
-import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
+import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Prices;
 import java.time.Duration;
 
 /** The events on the line between an exchange and a detector. */

@@ -2,8 +2,8 @@ package dsim.algorithms.arbitrage.exchange;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.pricefeed.Pair;
-import dsim.algorithms.pricefeed.Ticker;
+import dsim.algorithms.pricefeed.market.Pair;
+import dsim.algorithms.pricefeed.market.Ticker;
 import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.Comparator;

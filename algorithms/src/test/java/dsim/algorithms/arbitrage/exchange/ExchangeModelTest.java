@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
-import dsim.algorithms.pricefeed.Pair;
-import dsim.algorithms.pricefeed.Ticker;
+import dsim.algorithms.pricefeed.market.Pair;
+import dsim.algorithms.pricefeed.market.Ticker;
+import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Prices;
 import dsim.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.pricefeed.ExchangeMessage.Prices;
-import dsim.algorithms.pricefeed.FeedMessage;
-import dsim.algorithms.pricefeed.Pair;
-import dsim.algorithms.pricefeed.Ticker;
+import dsim.algorithms.pricefeed.market.Pair;
+import dsim.algorithms.pricefeed.market.Ticker;
+import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Prices;
+import dsim.algorithms.pricefeed.protocol.FeedMessage;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.WebSocket.Frame;
 import dsim.codec.WebSocket.FrameType;

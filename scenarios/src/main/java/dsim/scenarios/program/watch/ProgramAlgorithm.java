@@ -15,7 +15,7 @@ import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
 import dsim.algorithms.election.AgreementShare;
 import dsim.algorithms.election.ElectionMessages;
-import dsim.algorithms.gcd.GroupMessage;
+import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.check.Condition;
 import dsim.check.Property;
 import dsim.node.Behaviour;

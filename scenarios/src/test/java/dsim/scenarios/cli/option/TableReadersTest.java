@@ -9,7 +9,7 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.chord.client.CsvTable;
-import dsim.algorithms.pricefeed.QuoteScript;
+import dsim.algorithms.pricefeed.table.QuoteScript;
 import dsim.reports.graphfile.AmbiguousEndsException;
 import dsim.reports.graphfile.GraphFile;
 import dsim.reports.table.NumberColumns;

@@ -1,0 +1,170 @@
+package dsim.algorithms.arbitrage.history;
+
+import dsim.actor.Address;
+import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.FeedSilent;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.Reason;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.SubscriptionSent;
+import dsim.algorithms.arbitrage.protocol.Cycle;
+import dsim.algorithms.arbitrage.protocol.Step;
+import dsim.check.Condition;
+import dsim.check.Judged;
+import dsim.check.Trigger;
+import dsim.document.Numbers;
+import dsim.trace.TraceEvent;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The conditions that a scenario can expect of arbitrage detectors. */
+public final class ArbitrageChecks {
+
+    private ArbitrageChecks() {}
+
+    public static Condition nothingFound() {
+        AtomicLong received = new AtomicLong();
+        return Condition.until(
+                        event -> {
+                            received.addAndGet(event.subject() instanceof QuotesReceived ? 1 : 0);
+                            return event.subject() instanceof CycleFound found
+                                    ? Optional.of(event.node().host() + " has found " + found.cycle())
+                                    : Optional.empty();
+                        },
+                        () -> "nothing has been found in " + Numbers.counted(received.get(), "publication"))
+                .judging("publication", received::get)
+                .advising("Run until a detector has received quotes");
+    }
+
+    /** Every reported cycle yields a profit when its prices are multiplied again step by step. */
+    public static Condition cyclesPay() {
+        AtomicLong reports = new AtomicLong();
+        return Condition.until(
+                        event -> {
+                            Cycle cycle = event.subject() instanceof CycleFound found
+                                    ? found.cycle()
+                                    : event.subject() instanceof CycleRepriced repriced ? repriced.cycle() : null;
+                            if (cycle == null) {
+                                return Optional.empty();
+                            }
+                            reports.incrementAndGet();
+                            BigDecimal amount = BigDecimal.ONE;
+                            for (Step step : cycle.steps()) {
+                                amount = step.exchange(amount);
+                            }
+                            return amount.compareTo(BigDecimal.ONE) > 0
+                                    ? Optional.empty()
+                                    : Optional.of(event.node().host() + " reports " + cycle.route() + ", which yields "
+                                            + amount.toPlainString());
+                        },
+                        () -> reports.get() == 0
+                                ? "no cycle was reported"
+                                : Numbers.counted(reports.get(), "report") + ", each with a profit")
+                .judging("report", reports::get)
+                .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
+    }
+
+    public static final class OpportunityOpen implements Condition {
+        private final Map<Address, Integer> open = new LinkedHashMap<>();
+
+        @Override
+        public void on(TraceEvent event) {
+            if (event.kind() == TraceEvent.Kind.CRASH) {
+                open.remove(event.node());
+            } else if (event.subject() instanceof CycleFound) {
+                open.merge(event.node(), 1, Integer::sum);
+            } else if (event.subject() instanceof CycleEnded) {
+                open.computeIfPresent(event.node(), (node, count) -> count == 1 ? null : count - 1);
+            }
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(open.size(), "detector"));
+        }
+
+        @Override
+        public boolean holds() {
+            return !open.isEmpty();
+        }
+
+        @Override
+        public String explanation() {
+            return holds() ? node().host() + " knows a profitable cycle" : "no detector knows a profitable cycle";
+        }
+
+        @Override
+        public Address node() {
+            return open.keySet().stream().findFirst().orElse(TraceEvent.noNode());
+        }
+    }
+
+    /** Every live detector receives quotes from its feed. */
+    public static final class FeedHeard implements Condition {
+        private final Set<Address> waiting = new LinkedHashSet<>();
+        private final Set<Address> detectors = new LinkedHashSet<>();
+
+        /** Quotes count only if they arrive after the latest of these triggers. */
+        private final List<Trigger> since;
+
+        public FeedHeard(Trigger... since) {
+            this.since = List.of(since);
+        }
+
+        @Override
+        public Condition after(Trigger trigger) {
+            return trigger.equals(Trigger.CALM)
+                    ? new FeedHeard(trigger, new Trigger("heal"), new Trigger("restart"), new Trigger("resume"))
+                    : new FeedHeard(trigger);
+        }
+
+        @Override
+        public void on(TraceEvent event) {
+            if (since.stream().anyMatch(trigger -> trigger.isAt(event))) {
+                waiting.addAll(detectors);
+            }
+            if (event.kind() == TraceEvent.Kind.CRASH) {
+                detectors.remove(event.node());
+            }
+            if (event.kind() == TraceEvent.Kind.CRASH || event.subject() instanceof QuotesReceived) {
+                waiting.remove(event.node());
+            } else if (event.subject() instanceof FeedSilent
+                    || event.subject() instanceof Interrupted
+                    || event.subject() instanceof SubscriptionSent sent && sent.why() == Reason.FIRST) {
+                detectors.add(event.node());
+                waiting.add(event.node());
+            }
+        }
+
+        @Override
+        public Optional<Judged> judged() {
+            return Optional.of(new Judged(detectors.size(), "detector"));
+        }
+
+        @Override
+        public boolean holds() {
+            return !detectors.isEmpty() && waiting.isEmpty();
+        }
+
+        @Override
+        public String explanation() {
+            if (detectors.isEmpty()) {
+                return "no running detector has subscribed";
+            }
+            return holds() ? "every detector receives quotes" : node().host() + " receives no quotes";
+        }
+
+        @Override
+        public Address node() {
+            return waiting.stream().findFirst().orElse(TraceEvent.noNode());
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The facts about the quotes and cycles of a run, and the checks and metrics that read them.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.arbitrage.history;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,9 @@
+/**
+ * The command {@code live arbitrage}, on a feed, an exchange or a file.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.arbitrage.live;
+
+import org.jspecify.annotations.NullMarked;

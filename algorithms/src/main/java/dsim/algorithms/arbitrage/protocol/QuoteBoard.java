@@ -1,0 +1,325 @@
+package dsim.algorithms.arbitrage.protocol;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithms.arbitrage.protocol.ArbitrageConfig.Search;
+import dsim.algorithms.pricefeed.market.Currency;
+import dsim.algorithms.pricefeed.market.Pair;
+import dsim.algorithms.pricefeed.market.Quote;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.IntToDoubleFunction;
+
+/**
+ * The quotes in effect and the profitable cycles among them.
+ *
+ * <p>A cycle is profitable if the logarithm of its factor exceeds the tolerance. The {@link Search} decides which profitable
+ * cycle is found first. One cycle is reported per deviating quote: the step that is probably wrong ({@link
+ * NegativeCycleSearch#suspect}) is excluded while the cycle lasts, and the search continues without it. For a new table the
+ * result does not depend on the order of the quotes. A cycle lasts while it is profitable, also at other prices.
+ *
+ * <p>Logarithms only guide the search. The exact product of the prices decides whether a cycle is profitable, so rounding never
+ * creates an opportunity, at any tolerance.
+ *
+ * <p>This search stops at 100 cycles. That limit can hide a large gain, and so can a step that was excluded for a mere {@linkplain Rounding
+ * rounding error}. In both cases, a second search looks at all steps for a cycle that gains more than every known cycle.
+ * A price such as 0.0007 can feign a larger gain than a real opportunity has. So if rounding explains all known cycles, a last search looks
+ * for a {@linkplain Rounding#clearCycle clear gain} of any size.
+ *
+ * <p>The search may miss profits below about 1e-15.
+ */
+public final class QuoteBoard {
+
+    /** The number of tracked cycles from which only larger gains are added, up to the same number again. */
+    public static final int CYCLES_MAX = 100;
+
+    /** The fee of the second search, as a share of the gain to beat. A cycle pays the fee at least twice, so it must gain a fifth more. */
+    private static final double FEE = 0.6;
+
+    public enum Outcome {
+        /** The quote is in effect. */
+        IN_FORCE,
+        /** The quote exceeds the maximum age. */
+        STALE,
+        /** A newer quote of the same pair was received before. */
+        OUT_OF_ORDER,
+        /** The maximum number of currencies is reached. */
+        TOO_MANY_CURRENCIES
+    }
+
+    public enum Change {
+        /** The cycle has become profitable. */
+        FOUND,
+        /** The cycle is still profitable, at other prices. */
+        REPRICED,
+        /** The cycle is no longer profitable. */
+        UNPROFITABLE,
+        EXPIRED
+    }
+
+    /** A change of a cycle. If the cycle has ended, it has its last prices. */
+    public record Update(Change change, Cycle cycle) {}
+
+    /** A profitable cycle, and the step that is excluded while the cycle lasts. */
+    private record Tracked(Cycle cycle, int suspect, double logFactor, boolean mayBeRounding) {
+
+        Tracked(Cycle cycle, int suspect) {
+            this(cycle, suspect, cycle.logFactor(), Rounding.explains(cycle));
+        }
+    }
+
+    private final QuoteRules rules;
+    private final Rates rates;
+    private final Potentials potentials;
+    private final NegativeCycleSearch search;
+    private final Triangles triangles;
+    private final Map<ImmutableList<Currency>, Tracked> tracked = new LinkedHashMap<>();
+
+    private final Search method;
+    private final boolean searchesBeyondRounding;
+    private Optional<BellmanFordWork> firstWork = Optional.empty();
+    private boolean isLimitReached;
+
+    public QuoteBoard(QuoteRules rules) {
+        this(rules, Search.INCREMENTAL);
+    }
+
+    public QuoteBoard(QuoteRules rules, Search method) {
+        this(rules, method, true, Fee.NONE, Rates.MOST_OF_FEED);
+    }
+
+    /** The board of a detector. */
+    public QuoteBoard(ArbitrageConfig config) {
+        this(
+                config.isOnExchange() ? config.rules().onExchange() : config.rules(),
+                config.search(),
+                config.beyondRounding(),
+                config.chargedFee(),
+                config.currenciesMax());
+    }
+
+    private QuoteBoard(QuoteRules rules, Search method, boolean searchesBeyondRounding, Fee fee, int currenciesMax) {
+        this.searchesBeyondRounding = searchesBeyondRounding;
+        this.method = method;
+        this.rules = rules;
+        this.rates = new Rates(rules, fee, currenciesMax, this::onCheaper);
+        this.triangles = new Triangles(rates);
+        this.potentials = new Potentials(rates, rules.toleranceOfCycle() / Rates.MOST_OF_FEED);
+        this.search = new NegativeCycleSearch(rates, potentials, rules);
+    }
+
+    private void onCheaper(int step) {
+        potentials.unsettle(step);
+        triangles.onCheaper(step);
+    }
+
+    Triangles triangles() {
+        return triangles;
+    }
+
+    /**
+     * Adds a quote.
+     *
+     * @param nowMicros the time, rounded up
+     */
+    public Outcome put(Quote quote, long nowMicros) {
+        int market = rates.market(quote);
+        if (market < 0) {
+            return Outcome.TOO_MANY_CURRENCIES;
+        } else if (rates.isOutdated(market, quote.micros())) {
+            return Outcome.OUT_OF_ORDER;
+        }
+        rates.recordTime(market, quote.micros());
+        if (quote.micros() < oldestValid(nowMicros)) {
+            return Outcome.STALE;
+        }
+        rates.put(market, quote);
+        return Outcome.IN_FORCE;
+    }
+
+    /** Puts a quote into effect whatever its timestamp is. Returns false if there are too many currencies. */
+    boolean replace(Quote quote) {
+        int market = rates.market(quote);
+        if (market >= 0) {
+            rates.put(market, quote);
+        }
+        return market >= 0;
+    }
+
+    /** Removes the quote for selling the base of a pair. */
+    void withdraw(Pair pair) {
+        int from = rates.slot(pair.base());
+        int to = rates.slot(pair.in());
+        if (from >= 0 && to >= 0) {
+            rates.remove(Rates.step(from, to));
+        }
+    }
+
+    private long oldestValid(long nowMicros) {
+        return nowMicros - rules.maxAgeMicros();
+    }
+
+    /** The last microsecond in which the oldest quote is in effect; empty if there is no quote. */
+    public OptionalLong nextExpiry() {
+        return rates.isQuoted() ? OptionalLong.of(rates.oldestMicros() + rules.maxAgeMicros()) : OptionalLong.empty();
+    }
+
+    /** Accepts quotes with any timestamp again, as after a restart of the feed. */
+    public void forgetOrder() {
+        rates.forgetOrder();
+    }
+
+    /**
+     * Removes expired quotes and searches for cycles.
+     *
+     * @param nowMicros the time, rounded up
+     * @return changes of known cycles, then the new cycles
+     */
+    public ImmutableList<Update> update(long nowMicros) {
+        rates.expire(oldestValid(nowMicros));
+        return update();
+    }
+
+    /** Searches for cycles among quotes that do not expire. */
+    public ImmutableList<Update> update() {
+        List<Update> updates = new ArrayList<>();
+        for (Tracked each : ImmutableList.copyOf(tracked.values())) {
+            review(each).ifPresent(updates::add);
+        }
+        for (Update update : updates) {
+            apply(update);
+        }
+        while (tracked.size() < CYCLES_MAX) {
+            Optional<Cycle> cycle = method == Search.BELLMAN_FORD ? byBellmanFord() : shortestCycle();
+            if (cycle.isEmpty()) {
+                break;
+            }
+            updates.add(track(cycle.get()));
+        }
+        isLimitReached = tracked.size() >= CYCLES_MAX
+                && !potentials.settle()
+                && (isLimitReached || search.best().isPresent());
+        if (tracked.size() < 2 * CYCLES_MAX
+                && (isLimitReached || tracked.values().stream().anyMatch(Tracked::mayBeRounding))) {
+            largerCycle().map(this::track).ifPresent(updates::add);
+        }
+        if (searchesBeyondRounding
+                && !tracked.isEmpty()
+                && tracked.size() < 2 * CYCLES_MAX
+                && tracked.values().stream().allMatch(this::isDoubtful)) {
+            Rounding.clearCycle(rates)
+                    .filter(rules::isProfitable)
+                    .filter(cycle -> !tracked.containsKey(cycle.currencies()))
+                    .map(this::track)
+                    .ifPresent(updates::add);
+        }
+        return ImmutableList.copyOf(updates);
+    }
+
+    private boolean isDoubtful(Tracked known) {
+        return known.mayBeRounding() || Rounding.explains(known.cycle(), () -> Rounding.quotes(rates.offers()));
+    }
+
+    private Update track(Cycle cycle) {
+        int suspect = search.suspect(cycle);
+        potentials.hold(suspect);
+        tracked.put(cycle.currencies(), new Tracked(cycle, suspect));
+        return new Update(Change.FOUND, cycle);
+    }
+
+    /** Charges a fee for each exchange, so that the known cycles disappear, and raises the fee until no cycle is left. */
+    private Optional<Cycle> largerCycle() {
+        Optional<Cycle> largest = Optional.empty();
+        Optional<Cycle> next = beating(
+                tracked.values().stream().mapToDouble(Tracked::logFactor).max().orElseThrow(), rates::cost);
+        while (next.isPresent()) {
+            if (isLimitReached || !Rounding.explains(next.get())) {
+                largest = next;
+            }
+            next = beating(next.get().logFactor(), rates::cost);
+        }
+        return largest;
+    }
+
+    private Optional<Cycle> beating(double logFactor, IntToDoubleFunction cost) {
+        return new BellmanFordSearch(rates, step -> cost.applyAsDouble(step) + FEE * logFactor, 0)
+                .cycle()
+                .filter(cycle -> cycle.logFactor() > logFactor);
+    }
+
+    private Optional<Cycle> shortestCycle() {
+        if (potentials.settle()) {
+            return Optional.empty();
+        }
+        return search.best()
+                .or(() -> search.hasGivenUp() ? beating(rules.toleranceOfCycle(), search::cost) : Optional.empty());
+    }
+
+    private Optional<Cycle> byBellmanFord() {
+        BellmanFordSearch run = new BellmanFordSearch(rates, search::cost, rules.toleranceOfCycle());
+        Optional<Cycle> cycle = run.cycle();
+        if (cycle.isPresent() && !rules.isProfitable(cycle.get())) {
+            // Bellman–Ford cannot look past a negative cycle, so one below the tolerance could hide a profitable one.
+            return shortestCycle();
+        }
+        if (cycle.isPresent() && firstWork.isEmpty()) {
+            firstWork = Optional.of(run.work());
+        }
+        return cycle;
+    }
+
+    /** How Bellman–Ford found its first cycle, once it has found one. */
+    Optional<BellmanFordWork> firstWork() {
+        return firstWork;
+    }
+
+    /** Whether the last update found more profitable cycles than can be tracked. */
+    public boolean isLimitReached() {
+        return isLimitReached;
+    }
+
+    /** Whether a long cycle is found only if it gains far more than the tolerance. */
+    boolean hasGivenUp() {
+        return search.hasGivenUp();
+    }
+
+    /** The change of a cycle since the last update; empty if its quotes are the same. */
+    private Optional<Update> review(Tracked known) {
+        ImmutableList.Builder<Step> steps = ImmutableList.builder();
+        boolean isSame = true;
+        for (Step step : known.cycle().steps()) {
+            int number = rates.numberOf(step);
+            if (rates.cost(number) == Rates.IMPOSSIBLE) {
+                return Optional.of(new Update(Change.EXPIRED, known.cycle()));
+            }
+            Step offer = rates.offer(number);
+            isSame &= offer.equals(step);
+            steps.add(offer);
+        }
+        if (isSame) {
+            return Optional.empty();
+        }
+        Cycle now = new Cycle(steps.build());
+        return Optional.of(
+                rules.isProfitable(now)
+                        ? new Update(Change.REPRICED, now)
+                        : new Update(Change.UNPROFITABLE, known.cycle()));
+    }
+
+    private void apply(Update update) {
+        ImmutableList<Currency> route = update.cycle().currencies();
+        Tracked before = Objects.requireNonNull(tracked.get(route));
+        if (update.change() == Change.REPRICED) {
+            tracked.put(route, new Tracked(update.cycle(), before.suspect()));
+        } else {
+            tracked.remove(route);
+            if (tracked.values().stream().noneMatch(other -> other.suspect() == before.suspect())) {
+                potentials.release(before.suspect());
+            }
+        }
+    }
+}

@@ -1,6 +1,0 @@
-package dsim.algorithms.gcd;
-
-import dsim.actor.ByteString;
-
-/** The bytes that a fuzzing peer sends or receives. */
-public record RawMessage(ByteString bytes) {}

@@ -1,0 +1,9 @@
+/**
+ * The facts about a run of a group, and the checks and metrics that read them.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.gcd.history;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,281 @@
+package dsim.algorithms.gcd.live;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import dsim.actor.Address;
+import dsim.algorithm.Param;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.IdOrder;
+import dsim.algorithms.gcd.history.ListedMembers;
+import dsim.algorithms.gcd.protocol.GcdBullyConfig;
+import dsim.algorithms.gcd.protocol.GcdObservation.GcdRefused;
+import dsim.algorithms.gcd.protocol.GcdObservation.GcdUnreachable;
+import dsim.algorithms.gcd.protocol.GroupMessage;
+import dsim.algorithms.gcd.report.GroupAnswer;
+import dsim.document.Answer;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.MonthDay;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Reports the leader that {@code live bully} follows; ends the run if the GCD is unreachable or refuses. */
+public final class LiveBully implements AdvisingObserver {
+
+    /** Identities that a GCD accepts, drawn for each member. */
+    static final String ANY_IDENTITY = "{days: 1..365, su-id: 1000000..9999999}";
+
+    private static final Duration GCD_WITHIN = Duration.ofSeconds(5);
+    private static final String NONE = "none";
+
+    private final Address gcd;
+    private final GcdBullyConfig config;
+    private final boolean hasBirthday;
+    private final ListedMembers members = new ListedMembers();
+    private final OrderConflicts conflicts = new OrderConflicts();
+    private final UnknownAnswers unknownAnswers = new UnknownAnswers();
+    private final SilentMembers silentMembers = new SilentMembers();
+    private final GroupAnswer group = new GroupAnswer();
+    private Optional<String> failure;
+    private final Map<String, String> leaders = new LinkedHashMap<>();
+
+    /** The members of this run that have led, by their identities. */
+    private final Map<String, String> ownLeaders = new LinkedHashMap<>();
+
+    private final Multiset<String> sent = LinkedHashMultiset.create();
+    private final Multiset<String> received = LinkedHashMultiset.create();
+    private boolean isReplyForeign;
+    private boolean isDone;
+
+    public LiveBully(GcdBullyConfig config, Options options) {
+        this.config = config;
+        this.hasBirthday = options.birthday().isPresent();
+        this.gcd = options.gcd();
+        this.failure = Optional.of(LiveClient.noList(gcd));
+    }
+
+    public record Options(
+            @Param(value = "address of the GCD", position = 1)
+            Address gcd,
+
+            @Param(value = "number of members to run", byDefault = "1", min = "1", max = "200")
+            int nodes,
+
+            @Param("identity of the first member: DAYS,SU-ID such as 20,1234567 (default: drawn)")
+            Optional<Identity> identity,
+
+            @Param("birthday MM-DD, instead of the days; needs --su-id")
+            Optional<Birthday> birthday,
+
+            @Param(value = "SU id of seven digits; needs --birthday", min = "1000000", max = "9999999")
+            Optional<Long> suId) {
+
+        public Options {
+            if (identity.isPresent() && (birthday.isPresent() || suId.isPresent())) {
+                throw new IllegalArgumentException("--identity excludes --birthday and --su-id");
+            } else if (birthday.isPresent() != suId.isPresent()) {
+                throw new IllegalArgumentException("--birthday and --su-id need each other");
+            }
+        }
+
+        public String scenario(ZonedDateTime now) {
+            String identities = identity.or(() ->
+                            birthday.map(day -> new Identity(day.daysFrom(now.toLocalDate()), suId.orElseThrow())))
+                    .map(first -> IntStream.range(0, nodes)
+                            .mapToObj(first::next)
+                            .map(id -> "{days: " + id.days() + ", su-id: " + id.suId() + "}")
+                            .collect(Collectors.joining(", ", "[", "]")))
+                    .orElse(ANY_IDENTITY);
+            return "nodes: {p: {run: gcd-bully, count: " + nodes + ", identity: " + identities + ", params: {gcd: '"
+                    + gcd + "'}}}";
+        }
+    }
+
+    /** An identity that a GCD accepts, written {@code 20,1234567}. */
+    record Identity(long days, long suId) {
+
+        private static final Pattern SYNTAX = Pattern.compile("([0-9]{1,3}),([1-9][0-9]{6})");
+        private static final int MOST_DAYS = 365;
+        private static final int FIRST_SU_ID = 1_000_000;
+        private static final int SU_IDS = 9_000_000;
+
+        /** Days between the members of one command, so that some are above and some below the first. */
+        private static final int STRIDE = 53;
+
+        public static Identity parse(String text) {
+            Matcher parts = SYNTAX.matcher(text);
+            if (!parts.matches() || Integer.parseInt(parts.group(1)) > MOST_DAYS) {
+                throw new IllegalArgumentException(
+                        "expected DAYS,SU-ID with 1 to 365 days and seven digits, such as 20,1234567");
+            }
+            long days = Long.parseLong(parts.group(1));
+            // a GCD does not accept 0: on a birthday, the next one counts
+            return new Identity(days == 0 ? MOST_DAYS : days, Long.parseLong(parts.group(2)));
+        }
+
+        Identity next(int position) {
+            return new Identity(
+                    (days - 1 + (long) STRIDE * position) % MOST_DAYS + 1,
+                    (suId - FIRST_SU_ID + position) % SU_IDS + FIRST_SU_ID);
+        }
+    }
+
+    /** A birthday, written {@code 05-15}. */
+    record Birthday(MonthDay day) {
+
+        public static Birthday parse(String text) {
+            try {
+                return new Birthday(MonthDay.parse("--" + text));
+            } catch (DateTimeException e) {
+                throw new IllegalArgumentException("expected MM-DD, such as 05-15", e);
+            }
+        }
+
+        /** The days to the next birthday, 1 to 365: a GCD does not accept 0. */
+        long daysFrom(LocalDate today) {
+            LocalDate next = day.atYear(today.getYear());
+            return Math.min(
+                    Identity.MOST_DAYS,
+                    ChronoUnit.DAYS.between(today, next.isAfter(today) ? next : day.atYear(today.getYear() + 1)));
+        }
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        members.on(event);
+        conflicts.on(event);
+        unknownAnswers.on(event);
+        silentMembers.on(event);
+        group.on(event);
+        String node = event.node().host();
+        String type = GroupMessage.COUNTED.get(event.subject().getClass());
+        if (type != null && event.kind() == TraceEvent.Kind.SEND) {
+            sent.add(type);
+        } else if (type != null && event.kind() == TraceEvent.Kind.DELIVER) {
+            received.add(type);
+        } else if (event.subject() instanceof Joined) {
+            failure = Optional.empty();
+        } else if (event.subject() instanceof BecameLeader leads) {
+            leaders.put(node, leads.self().toString());
+            ownLeaders.put(leads.self().toString(), node);
+        } else if (event.subject() instanceof AcceptedLeader follows) {
+            leaders.put(node, follows.leader().toString());
+        } else if (event.subject() instanceof ElectionObservation) {
+            leaders.put(node, NONE);
+        } else if (event.subject() instanceof GroupMessage.Reply reply) {
+            isReplyForeign = reply.foreignBytes().isPresent();
+        } else if (failure.isPresent() && event.subject() instanceof GcdRefused refused) {
+            failure = Optional.of(LiveClient.refusal(gcd, refused, isReplyForeign));
+            isDone = true;
+        } else if (failure.isPresent() && event.subject() instanceof GcdUnreachable none) {
+            failure = Optional.of(LiveClient.noAnswer(gcd, none));
+            isDone = event.timeNanos() >= GCD_WITHIN.toNanos();
+        }
+    }
+
+    @Override
+    public Optional<String> note() {
+        return hasBirthday && config.order() == IdOrder.LARGEST
+                ? Optional.of(
+                        "the most days to the birthday win; add --order smallest if the fewest days win in your lab")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Peers> peers() {
+        return Optional.of(new Peers(members.addresses(), Optional.of(config.coordinatorWithin())));
+    }
+
+    /** A member without a leader waits for an announcement, whereas nobody has to call a winner. */
+    @Override
+    public boolean needsCaller() {
+        return leaders.containsValue(NONE);
+    }
+
+    @Override
+    public ImmutableList<String> warnings() {
+        return ImmutableList.<String>builder()
+                .addAll(conflicts.warnings())
+                .addAll(unknownAnswers.warnings())
+                .addAll(silentMembers.warnings())
+                .build();
+    }
+
+    @Override
+    public boolean isDone() {
+        return isDone;
+    }
+
+    @Override
+    public Optional<String> failure() {
+        return failure;
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        Table ofMembers = Table.of("leaders", "Leader at the end", leaders.entrySet())
+                .words("member", "member", Map.Entry::getKey)
+                .words("leader", "leader", Map.Entry::getValue)
+                .build();
+        Table messages = Table.of("electionMessages", "Election messages", GroupMessage.COUNTED.values())
+                .words("type", "type", type -> type)
+                .numbers("sent", "sent", sent::count)
+                .numbers("received", "received", received::count)
+                .build();
+        String cost = "This run has sent " + Numbers.counted(sent.size(), "election message") + " and received "
+                + Numbers.grouped(received.size()) + ".";
+        return ImmutableList.of(
+                ofMembers,
+                messages,
+                Answer.of(outcome()),
+                group.answer(),
+                Answer.of(failure.isEmpty() ? order() : "", cost));
+    }
+
+    private String order() {
+        return config.order() == IdOrder.LARGEST
+                ? "The most days win. If the fewest days win in your lab, use --order smallest."
+                : "The fewest days win. If the most days win in your lab, use --order largest.";
+    }
+
+    private String outcome() {
+        ImmutableSet<String> followed = ImmutableSet.copyOf(leaders.values());
+        if (followed.size() > 1) {
+            return "At the end, the members of this run disagree on the leader: "
+                    + followed.stream().map(this::name).collect(Collectors.joining(", ")) + ".";
+        }
+        String leader = followed.stream().findFirst().orElse(NONE);
+        if (group.isLeaderGuessed()) {
+            return "At the end, this run follows " + leader + ", a member of another program.";
+        }
+        return leader.equals(NONE)
+                ? "At the end, no member of this run knows a leader."
+                : "At the end, the leader is " + name(leader)
+                        + (ownLeaders.containsKey(leader)
+                                ? ", a member of this run with the identity " + leader
+                                : ", a member of another program")
+                        + ".";
+    }
+
+    private String name(String identity) {
+        return ownLeaders.getOrDefault(identity, identity);
+    }
+}

@@ -1,0 +1,408 @@
+package dsim.algorithms.gcd.protocol;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Actor;
+import dsim.actor.ActorFactory;
+import dsim.actor.Address;
+import dsim.actor.Context;
+import dsim.actor.DisconnectReason;
+import dsim.algorithm.Range;
+import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
+import dsim.algorithms.election.ElectionObservation.Withdrew;
+import dsim.algorithms.election.KnownLeader;
+import dsim.algorithms.election.PendingTimer;
+import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.protocol.GcdObservation.FailureFeigned;
+import dsim.algorithms.gcd.protocol.GroupMessage.Coordinator;
+import dsim.algorithms.gcd.protocol.GroupMessage.Election;
+import dsim.algorithms.gcd.protocol.GroupMessage.Greeting;
+import dsim.algorithms.gcd.protocol.GroupMessage.Hello;
+import dsim.algorithms.gcd.protocol.GroupMessage.Ok;
+import dsim.algorithms.gcd.protocol.GroupMessage.Probe;
+import dsim.algorithms.gcd.protocol.GroupMessage.ProbeAnswer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Leader election by the Bully algorithm among the members of a GCD's group: the highest live member leads.
+ *
+ * <p>Source: the handouts of lab 2 of CPSC 5520, fall 2019 to fall 2025, after H. Garcia-Molina, <i>Elections in a Distributed
+ * Computing System</i>, IEEE Trans. Computers C-31(1), 1982. A member joins and holds an election: it sends ELECTION to all higher
+ * members and leads if none of them answers in time. It answers an ELECTION and holds its own election. It probes its leader; when
+ * that fails, it joins again and holds an election. Each request uses a connection of its own.
+ *
+ * <p>Connections fail, and the programs of the course differ. The allowances for that are in {@link LeaderWatch}, {@link GracePeriod},
+ * {@link SignsOfLife}, {@link EndedMembers} and {@link PeerConnections}. In addition, an announcement from a lower member triggers an election,
+ * only a leader answers probes, and the GCD is asked again for the address of a member that is known by its identity only.
+ *
+ * <p>Known limits: two members may lead while messages take longer than {@code answerWithin}, or while members have different
+ * orders; at most {@value KnownMembers#MAX_MEMBERS} members are known.
+ */
+public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
+
+    /** At most one of them is set, apart from {@link #FAILURE} and {@link #RECOVERY}. */
+    public enum Timer {
+        NEXT_JOIN,
+        GCD_TIMEOUT,
+        ANSWER_TIMEOUT,
+        /** A higher member has answered, but no COORDINATOR has arrived. */
+        COORDINATOR_TIMEOUT,
+        /** The election is over, and its late messages have arrived. */
+        GRACE_PERIOD,
+        NEXT_PROBE,
+        PROBE_TIMEOUT,
+        FAILURE,
+        RECOVERY
+    }
+
+    private static final Range<Duration> TO_FAILURE = new Range<>(Duration.ZERO, Duration.ofSeconds(10));
+    private static final Range<Duration> FAILURE = new Range<>(Duration.ofSeconds(1), Duration.ofSeconds(4));
+
+    private final ProcessId self;
+    private final GcdBullyConfig config;
+    private final Context<GroupMessage, Timer> context;
+    private final KnownLeader leader;
+    private final PendingTimer<Timer> timer;
+    private final KnownMembers members;
+    private final GcdRegistration gcd;
+    private final PeerConnections peers;
+    private final SignsOfLife signs;
+    private final EndedMembers ended = new EndedMembers();
+    private final GracePeriod grace;
+    private final LeaderWatch watch;
+
+    private boolean isFeigning;
+
+    /**
+     * One member.
+     *
+     * @param self its identity
+     */
+    GcdBully(ProcessId self, GcdBullyConfig config, Context<GroupMessage, Timer> context) {
+        this.self = self;
+        this.config = config;
+        this.context = context;
+        this.leader = new KnownLeader(self, context);
+        this.timer = new PendingTimer<>(context);
+        this.members = new KnownMembers(self, context.self(), config);
+        this.gcd = new GcdRegistration(self, config, context, members, timer, this::elect);
+        this.peers = new PeerConnections(self, members, config.format(), context);
+        this.signs = new SignsOfLife(self, config, members);
+        this.grace = new GracePeriod(config, timer, members, leader);
+        this.watch = new LeaderWatch(
+                config,
+                context,
+                timer,
+                members,
+                leader,
+                peers,
+                signs,
+                new LeaderWatch.Reactions(this::follow, this::elect, this::onLeaderFailure));
+    }
+
+    public static ActorFactory<GroupMessage, Timer> factory(
+            ImmutableMap<Address, ProcessId> identities, GcdBullyConfig config) {
+        return context -> new GcdBully(Objects.requireNonNull(identities.get(context.self())), config, context);
+    }
+
+    @Override
+    public void onStart() {
+        gcd.join();
+        planFailure();
+    }
+
+    // ---- messages
+
+    @Override
+    public void onMessage(Address from, GroupMessage message) {
+        if (from.equals(config.gcd())) {
+            if (gcd.isJoining()) {
+                gcd.onAnswer(message);
+            }
+        } else if (peers.hasRequestTo(from)) {
+            onAnswer(from, message);
+        } else if (isFeigning || isIgnored()) {
+            context.close(from);
+        } else {
+            onRequest(from, message);
+            context.close(from);
+        }
+    }
+
+    private boolean isIgnored() {
+        return config.unheard() > 0 && context.random("unheard").chance(config.unheard());
+    }
+
+    private void onRequest(Address from, GroupMessage message) {
+        peers.onRequest(message);
+        if (message instanceof Election election) {
+            onElection(from, election);
+        } else if (message instanceof Coordinator coordinator) {
+            onCoordinator(coordinator);
+            callPossibleWinners();
+        } else if (message instanceof Probe) {
+            onProbe(from);
+        } else if (message instanceof Hello) {
+            context.send(from, Greeting.to(from));
+        } else if (message instanceof Ok) {
+            onOk();
+        }
+    }
+
+    private void onAnswer(Address from, GroupMessage message) {
+        ProcessId peer = peers.onAnswer(from, message);
+        if (ended.markAlive(peer)) {
+            follow(peer);
+        } else if (message instanceof Ok) {
+            signs.onOk(peer);
+            onOk();
+        } else if (message instanceof ProbeAnswer) {
+            watch.onProbeAnswer(peer);
+        }
+    }
+
+    private void onElection(Address from, Election election) {
+        peers.sendOk(from, election);
+        if (gcd.hasJoined()
+                && !isElecting()
+                && !watch.isChallenged()
+                && !grace.covers(election)
+                && !gcd.isAboutToElect()) {
+            if (members.isUnknown(election.from())) {
+                gcd.join();
+            } else {
+                electWithLeader();
+            }
+        }
+    }
+
+    private void onOk() {
+        if (timer.isFor(Timer.ANSWER_TIMEOUT)) {
+            timer.set(Timer.COORDINATOR_TIMEOUT, config.coordinatorWithin());
+        } else {
+            watch.onOk();
+        }
+    }
+
+    private void onCoordinator(Coordinator coordinator) {
+        if (coordinator.leader().isEmpty() && gcd.hasJoined() && !gcd.isJoining()) {
+            ended.onUnnamedAnnouncement(id ->
+                    coordinator.members().isEmpty() || coordinator.members().containsKey(id));
+        }
+        Optional<ProcessId> announced =
+                coordinator.leader().or(() -> signs.likelyLeader(coordinator.members(), isElecting(), ended));
+        if (!gcd.hasJoined()) {
+            gcd.onEarlyAnnouncement(announced);
+        } else if (announced.equals(Optional.of(self))) {
+            return;
+        } else if (announced.isPresent() && config.order().isAbove(announced.get(), self)) {
+            watch.onHigherLeader(announced.get());
+        } else if (grace.isRunning() || watch.isChallenged()) {
+            grace.contest();
+        } else if (!isElecting() && !gcd.isAboutToElect()) {
+            electWithLeader();
+        }
+    }
+
+    private void follow(ProcessId newLeader) {
+        watch.onLeaderAlive();
+        leader.accept(newLeader);
+        grace.begin();
+        ended.markAlive(newLeader);
+        callPossibleWinners();
+    }
+
+    private void callPossibleWinners() {
+        leader.id().ifPresent(current -> ended.ruleOut(id -> !config.order().isAbove(id, current)));
+        ended.possibleWinners().stream().filter(id -> !peers.isAsking(id)).forEach(peers::sendProbe);
+    }
+
+    private void onProbe(Address from) {
+        if (leader.isSelf()) {
+            context.send(from, new ProbeAnswer());
+        }
+    }
+
+    @Override
+    public void onDisconnect(Address peer, DisconnectReason why) {
+        if (peer.equals(config.gcd()) && gcd.isJoining()) {
+            gcd.onNoAnswer(GcdObservation.why(why, context.disconnectCause()));
+        }
+        peers.onDisconnect(peer, why).ifPresent(member -> {
+            switch (why) {
+                case REFUSED, TIMED_OUT, UNRESOLVED -> onUnreachable(member);
+                case CLOSED, RESET, MALFORMED -> onHungUp(member, why == DisconnectReason.CLOSED);
+            }
+        });
+    }
+
+    /** The failed call to a possible winner says nothing about the leader. */
+    private void onUnreachable(ProcessId member) {
+        boolean wasPossibleWinner = config.rememberRefusals() && ended.markEnded(member);
+        if (!wasPossibleWinner || isElecting()) {
+            onNoAnswer(member, false);
+        }
+    }
+
+    private void onHungUp(ProcessId member, boolean isClosed) {
+        if (ended.markAlive(member)) {
+            follow(member);
+        } else {
+            onNoAnswer(member, isClosed);
+        }
+    }
+
+    /**
+     * A request has ended without an answer.
+     *
+     * @param isClosed whether the peer closed the connection in good order: then it may still answer on another one
+     */
+    private void onNoAnswer(ProcessId peer, boolean isClosed) {
+        if (timer.isFor(Timer.PROBE_TIMEOUT)) {
+            watch.onNoAnswer(peer, isClosed);
+        } else if (timer.isFor(Timer.ANSWER_TIMEOUT) && isClosed) {
+            peers.retryElection(peer);
+        } else if (timer.isFor(Timer.ANSWER_TIMEOUT)) {
+            signs.onRefused(peer);
+            if (signs.haveAllHigherRefused()) {
+                lead();
+            }
+        }
+    }
+
+    // ---- timers
+
+    @Override
+    public void onTimer(Timer fired) {
+        if (timer.isFor(fired)) {
+            timer.fired();
+        }
+        switch (fired) {
+            case NEXT_JOIN -> gcd.join();
+            case GCD_TIMEOUT ->
+                gcd.onNoAnswer("no answer within " + config.answerWithin().toMillis() + " ms");
+            case ANSWER_TIMEOUT -> lead();
+            case COORDINATOR_TIMEOUT -> repeatElection();
+            case GRACE_PERIOD -> onGracePeriodOver();
+            case NEXT_PROBE -> silentWinner().ifPresentOrElse(this::follow, this::probe);
+            case PROBE_TIMEOUT -> watch.onNoProbeAnswer();
+            case FAILURE -> feignFailure();
+            case RECOVERY -> recover();
+        }
+    }
+
+    private void onGracePeriodOver() {
+        if (grace.isContested()) {
+            electWithLeader();
+        } else {
+            watch.rest();
+        }
+    }
+
+    // ---- the election
+
+    private void repeatElection() {
+        context.emit(new ElectionRestarted());
+        askHigherMembers();
+    }
+
+    /** Without the address of its leader, this member could not ask the leader, and might win in its place. */
+    private void electWithLeader() {
+        if (config.lookUpLeader() && members.isUnknown(leader.id())) {
+            gcd.join();
+        } else {
+            elect();
+        }
+    }
+
+    private void elect() {
+        leader.startElection();
+        askHigherMembers();
+    }
+
+    private void askHigherMembers() {
+        watch.stopAsking();
+        grace.onElectionStarted();
+        signs.onElectionStarted();
+        ImmutableList<ProcessId> above = members.above();
+        if (above.isEmpty()) {
+            lead();
+            return;
+        }
+        above.forEach(peers::sendElection);
+        timer.set(Timer.ANSWER_TIMEOUT, config.answerWithin());
+    }
+
+    private void lead() {
+        watch.stopAsking();
+        leader.accept(self);
+        peers.sendCoordinator();
+        grace.begin();
+    }
+
+    // ---- probes
+
+    /** A possible winner whose call has outlasted the time to connect is running, although it ignores probes. */
+    private Optional<ProcessId> silentWinner() {
+        return ended.possibleWinners().stream().filter(peers::isAsking).max(config.order());
+    }
+
+    /** Only the GCD knows the address of a leader that was announced by its identity alone. */
+    private void probe() {
+        if (!members.isUnknown(leader.id())) {
+            watch.probe();
+        } else if (config.lookUpLeader()) {
+            gcd.lookUp(this::probeOrElect);
+        } else {
+            gcd.join();
+        }
+    }
+
+    private void probeOrElect() {
+        if (members.isUnknown(leader.id())) {
+            elect();
+        } else {
+            watch.probe();
+        }
+    }
+
+    private void onLeaderFailure() {
+        leader.lose();
+        gcd.join();
+    }
+
+    // ---- pretended failures
+
+    private void planFailure() {
+        if (config.feign()) {
+            context.setTimer(Timer.FAILURE, drawn("failure", TO_FAILURE));
+        }
+    }
+
+    private void feignFailure() {
+        Duration length = drawn("failure length", FAILURE);
+        isFeigning = true;
+        leader.forget();
+        timer.cancel();
+        watch.stopAsking();
+        gcd.leave();
+        context.emit(new FailureFeigned(length));
+        context.emit(new Withdrew());
+        context.setTimer(Timer.RECOVERY, length);
+    }
+
+    private void recover() {
+        isFeigning = false;
+        onStart();
+    }
+
+    private Duration drawn(String purpose, Range<Duration> range) {
+        return context.random(purpose).between(range.low(), range.high());
+    }
+
+    private boolean isElecting() {
+        return timer.isFor(Timer.ANSWER_TIMEOUT) || timer.isFor(Timer.COORDINATOR_TIMEOUT);
+    }
+}

@@ -1,0 +1,78 @@
+package dsim.algorithms.gcd.report;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithms.election.ElectionAppearances;
+import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.protocol.GroupMessage;
+import dsim.trace.TraceEvent;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Shows an election in the group of a GCD. Members in other programs are named by their identities. */
+public final class GcdAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
+
+    private final ElectionAppearances election = new ElectionAppearances();
+
+    /** The latest delivery, if it delivered an announcement. */
+    private Optional<TraceEvent> announcement = Optional.empty();
+
+    @Override
+    public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.DELIVER) {
+            announcement = Optional.of(event)
+                    .filter(each -> each.subject() instanceof GroupMessage.Coordinator)
+                    .map(TraceEvent::copy);
+            return names(event);
+        }
+        Map<Address, Appearance> changed = new LinkedHashMap<>(election.apply(event));
+        if (event.subject()
+                instanceof AcceptedLeader accepted) { // in some dialects, an announcement does not name its sender
+            announcement
+                    .filter(each -> each.node().equals(event.node()) && each.timeNanos() == event.timeNanos())
+                    .ifPresent(each -> name(each.peer(), election.nameOf(accepted.leader()), changed));
+        }
+        return ImmutableMap.copyOf(changed);
+    }
+
+    private ImmutableMap<Address, Appearance> names(TraceEvent event) {
+        Object message = event.subject();
+        Map<ProcessId, Address> members = ImmutableMap.of();
+        Optional<ProcessId> sender = Optional.empty();
+        Map<Address, Appearance> named = new LinkedHashMap<>();
+        if (message instanceof GroupMessage.Members list) {
+            members = list.members();
+            name(event.peer(), "GCD", named);
+        } else if (message instanceof GroupMessage.Election request) {
+            members = request.members();
+            sender = request.from();
+        } else if (message instanceof GroupMessage.Ok answer) {
+            members = answer.members();
+            sender = answer.from();
+        } else if (message instanceof GroupMessage.Coordinator winner) {
+            members = winner.members();
+            sender = winner.leader();
+        } else if (message instanceof GroupMessage.Join join) {
+            members = ImmutableMap.of(join.id(), join.listener());
+            sender = Optional.of(join.id());
+        }
+        members.forEach((id, listener) -> {
+            if (election.learn(id, listener)) {
+                name(listener, id.toString(), named);
+            }
+        });
+        sender.ifPresent(id -> name(event.peer(), election.nameOf(id), named));
+        return ImmutableMap.copyOf(named);
+    }
+
+    /** Nodes of the run have names without a port. */
+    private static void name(Address address, String name, Map<Address, Appearance> named) {
+        if (address.name().contains(":")) {
+            named.put(address, Appearance.of("").name(name));
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Reads quotes from tables of prices. Start with {@code QuoteTable}.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.pricefeed.table;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package dsim.algorithms.gcd.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.actor.Address;
+import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.IdOrder;
+import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.protocol.GroupMessage;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A lower member keeps announcing itself. The opposite order is advised unless that member's ELECTION has shown the same order. */
+class OrderConflictsTest {
+
+    private static final ProcessId SELF = new ProcessId(300, 1_000_001);
+    private static final ProcessId RIVAL = new ProcessId(40, 1_000_002);
+    private static final Address NODE = Address.of("p1", 1);
+    private static final Address OTHER = Address.of("other", 1);
+
+    private final OrderConflicts conflicts = new OrderConflicts();
+
+    private void on(TraceEvent.Kind kind, Object subject) {
+        conflicts.on(new TraceEvent().set(kind, 0, NODE, OTHER, subject, 1, 0, ""));
+    }
+
+    private static GroupMessage election(Optional<ProcessId> from) {
+        return new GroupMessage.Election(from, Optional.empty(), ImmutableMap.of(), Optional.empty());
+    }
+
+    private void assertAdvice(String option, Runnable asking) {
+        on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.Joined(SELF, IdOrder.LARGEST));
+        asking.run();
+        for (int round = 0; round < 2; round++) {
+            on(
+                    TraceEvent.Kind.DELIVER,
+                    new GroupMessage.Coordinator(
+                            Optional.of(RIVAL), Optional.empty(), ImmutableMap.of(), Optional.empty()));
+            on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.ElectionStarted());
+            on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.BecameLeader(SELF));
+        }
+
+        assertEquals(
+                List.of(option),
+                Stream.of("--order smallest", "--dialect")
+                        .filter(conflicts.warnings().get(0)::contains)
+                        .toList());
+    }
+
+    @Test
+    void adviseTheOrderIfNobodyAsks() {
+        assertAdvice("--order smallest", () -> {});
+    }
+
+    @Test
+    void adviseADialectIfTheRivalAsks() {
+        assertAdvice("--dialect", () -> on(TraceEvent.Kind.DELIVER, election(Optional.of(RIVAL))));
+    }
+
+    @Test
+    void adviseADialectAfterAnElectionWithoutASender() {
+        assertAdvice("--dialect", () -> on(TraceEvent.Kind.DELIVER, election(Optional.empty())));
+    }
+
+    @Test
+    void adviseTheOrderIfOnlyAThirdMemberAsks() {
+        assertAdvice(
+                "--order smallest",
+                () -> on(TraceEvent.Kind.DELIVER, election(Optional.of(new ProcessId(5, 1_000_003)))));
+    }
+
+    @Test
+    void adviseTheOrderIfOnlyAMemberOfThisRunAsks() {
+        assertAdvice("--order smallest", () -> {
+            conflicts.on(new TraceEvent()
+                    .set(TraceEvent.Kind.SEND, 0, Address.of("p2", 1), NODE, election(Optional.empty()), 1, 0, ""));
+            on(TraceEvent.Kind.DELIVER, election(Optional.empty()));
+        });
+    }
+}
