@@ -31,6 +31,7 @@ import dsim.testkit.RecordingContext.Effect.Noted;
 import dsim.testkit.RecordingContext.Effect.Sent;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -597,5 +598,25 @@ public class GcdBullyTest {
         Sent asked = sent().get(0);
         assertEquals(at(3), asked.to());
         assertEquals(ImmutableMap.of(LOW, at(1), other, at(3), SELF, at(2)), ((Election) asked.message()).members());
+    }
+
+    @Test
+    void feignsAFailureWithinTenSecondsForOneToFourSeconds() {
+        GcdBully member = new GcdBully(SELF, config(IdOrder.LARGEST, true), context);
+        member.onStart();
+        LongSummaryStatistics upMillis = new LongSummaryStatistics();
+        LongSummaryStatistics downMillis = new LongSummaryStatistics();
+
+        for (int i = 0; i < 1000; i++) {
+            upMillis.accept(context.timers().get(Timer.FAILURE).toMillis());
+            member.onTimer(context.runOut(Timer.FAILURE));
+            downMillis.accept(context.timers().get(Timer.RECOVERY).toMillis());
+            member.onTimer(context.runOut(Timer.RECOVERY));
+        }
+
+        assertEquals(0, upMillis.getMin(), 100);
+        assertEquals(10_000, upMillis.getMax(), 100);
+        assertEquals(1000, downMillis.getMin(), 30);
+        assertEquals(4000, downMillis.getMax(), 30);
     }
 }

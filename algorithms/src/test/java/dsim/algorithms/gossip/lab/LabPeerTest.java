@@ -45,18 +45,23 @@ class LabPeerTest {
     private static final Duration LIVENESS = Duration.ofSeconds(13);
 
     private final RecordingContext<LabMessage, Timer> context = new RecordingContext<>(SELF);
-    private final LabPeer peer = new LabPeer(
-            new GroupContext<>(
-                    "peer",
-                    new LabPeer.Config(
-                            new Bootstrap(SEEDS),
-                            Dialect.HANDOUT,
-                            new Attachment(Attachment.Rule.EVERYBODY, 1, 0, 4),
-                            new GossipWorkload(0, LIVENESS, Duration.ZERO, GossipWorkload.Order.SEND_THEN_SLEEP),
-                            new FailureDetection(Duration.ofSeconds(2), Optional.of(LIVENESS), 3)),
-                    ImmutableMap.of("peer", ImmutableList.of(SELF)),
-                    ImmutableMap.of()),
-            context);
+    private final LabPeer peer = peer(Attachment.Rule.EVERYBODY, 0);
+
+    private LabPeer peer(Attachment.Rule rule, int messages) {
+        return new LabPeer(
+                new GroupContext<>(
+                        "peer",
+                        new LabPeer.Config(
+                                new Bootstrap(SEEDS),
+                                Dialect.HANDOUT,
+                                new Attachment(rule, 1, 0, 4),
+                                new GossipWorkload(
+                                        messages, LIVENESS, Duration.ZERO, GossipWorkload.Order.SEND_THEN_SLEEP),
+                                new FailureDetection(Duration.ofSeconds(2), Optional.of(LIVENESS), 3)),
+                        ImmutableMap.of("peer", ImmutableList.of(SELF)),
+                        ImmutableMap.of()),
+                context);
+    }
 
     private static Address at(int port) {
         return Address.of("127.0.0.1", port);
@@ -190,5 +195,23 @@ class LabPeerTest {
 
         checkLiveness();
         assertEquals(ImmutableSet.of(FRIEND), receivers(LabMessage.LivenessRequest.class));
+    }
+
+    /** With the newcomer, there are five peers, and ⌊5/2⌋ = 2. */
+    @Test
+    void requestsLinksToTheTopHalfAndReplacesOnlyThePeerThatIsDown() {
+        context.take();
+        LabPeer newcomer = peer(Attachment.Rule.TOP_HALF, 0);
+        newcomer.onStart();
+        ImmutableList<PeerEntry> listed = IntStream.rangeClosed(1, 4)
+                .mapToObj(degree -> new PeerEntry(at(6000 + degree), degree))
+                .collect(ImmutableList.toImmutableList());
+
+        receivers(Register.class).forEach(seed -> newcomer.onMessage(seed, new PeerList(FORM, listed, false)));
+        assertEquals(ImmutableSet.of(at(6004), at(6003)), receivers(Connect.class));
+
+        newcomer.onMessage(at(6004), new Accept(FORM));
+        newcomer.onDisconnect(at(6003), DisconnectReason.REFUSED);
+        assertEquals(ImmutableSet.of(at(6002)), receivers(Connect.class));
     }
 }

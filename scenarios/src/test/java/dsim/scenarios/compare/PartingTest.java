@@ -1,0 +1,59 @@
+package dsim.scenarios.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.trace.TraceEvent;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PartingTest {
+
+    private static final TraceEvent COMMON = timerSet(1, "START");
+
+    private static TraceEvent timerSet(int second, String timer) {
+        return new TraceEvent().set(TraceEvent.Kind.TIMER_SET, second * 1_000_000_000L, Address.of("n1", 1), timer);
+    }
+
+    private static void assertMentionsInOrder(Parting parting, String... parts) {
+        String sentence = parting.sentence("LEFT", "RIGHT");
+        assertTrue(sentence.matches(".*" + String.join(".*", parts) + ".*"), sentence);
+    }
+
+    @Test
+    void attributesEachEventToItsOwnRun() {
+        Parting parting = Parting.of(
+                ImmutableList.of(COMMON, timerSet(5, "PROBE")), ImmutableList.of(COMMON, timerSet(2, "RETRY")));
+
+        assertEquals(1, parting.at());
+        assertEquals(OptionalLong.of(2_000_000_000L), parting.nanos());
+        assertMentionsInOrder(parting, " 2", "LEFT", "PROBE", " 5", "RIGHT", "RETRY");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 5, LEFT, RIGHT", "5, 2, RIGHT, LEFT"})
+    void namesTheRunInWhichTheSameEventCameLater(int left, int right, String earlier, String later) {
+        Parting parting =
+                Parting.of(ImmutableList.of(timerSet(left, "PROBE")), ImmutableList.of(timerSet(right, "PROBE")));
+
+        assertMentionsInOrder(parting, " 2", "PROBE", earlier, later, " 3[.0]*\\hs later");
+    }
+
+    @Test
+    void namesTheRunThatEndsFirst() {
+        Parting parting = Parting.of(ImmutableList.of(COMMON), ImmutableList.of(COMMON, timerSet(2, "RETRY")));
+
+        assertMentionsInOrder(parting, " 2", "LEFT", "nothing", "RIGHT", "RETRY");
+    }
+
+    @Test
+    void findsNoInstantInEqualRuns() {
+        Parting parting = Parting.of(ImmutableList.of(COMMON), ImmutableList.of(COMMON));
+
+        assertEquals(OptionalLong.empty(), parting.nanos());
+    }
+}
