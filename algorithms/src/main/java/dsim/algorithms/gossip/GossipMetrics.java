@@ -8,12 +8,15 @@ import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition.Trait;
-import dsim.algorithm.Deployment;
+import dsim.algorithm.Deployment.NodeGroup;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.gossip.history.Deaths;
 import dsim.algorithms.gossip.history.Deliveries;
 import dsim.algorithms.gossip.history.Failures;
 import dsim.algorithms.gossip.history.GossipChecks;
 import dsim.algorithms.gossip.history.Overlay;
 import dsim.algorithms.gossip.history.OverlayGraph;
+import dsim.algorithms.gossip.history.SeedEntries;
 import dsim.algorithms.gossip.history.SeedLists;
 import dsim.algorithms.gossip.protocol.FailureDetection;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
@@ -21,50 +24,55 @@ import dsim.algorithms.gossip.report.DeathReports;
 import dsim.algorithms.gossip.report.GossipAnswer;
 import dsim.algorithms.gossip.report.GossipAppearances;
 import dsim.algorithms.gossip.report.OverlayReport;
+import dsim.check.Condition;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The checks and metrics of gossip networks. */
-public final class GossipMetrics {
+final class GossipMetrics {
 
     private static final Aggregate<Overlay> OVERLAY = new Aggregate<>(Overlay::new);
     private static final Aggregate<Deliveries> DELIVERIES = new Aggregate<>(Deliveries::new);
     private static final Aggregate<Failures> FAILURES = new Aggregate<>(Failures::new);
+    private static final Aggregate<SeedEntries> ENTRIES = new Aggregate<>(SeedEntries::new);
     private static final Aggregate<SeedLists> SEED_LISTS = new Aggregate<>(run -> new SeedLists(run.of(OVERLAY)));
 
     private GossipMetrics() {}
 
     /** Adds the checks and metrics that apply to every gossip network. */
-    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks(
-            Function<C, FailureDetection> detection) {
+    static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks(
+            Class<C> config, Function<C, FailureDetection> detection) {
+        Aggregate<Deaths> deaths = new Aggregate<>(run -> deaths(run.groups(config), detection));
         return peer -> peer.check(
                         "no-duplicate-delivery",
                         "no peer accepts a message twice, or its own. The check is vacuous if no message was delivered",
-                        run -> GossipChecks.noDuplicateDelivery(),
+                        (run, shared) -> GossipChecks.noDuplicateDelivery(shared.of(DELIVERIES)),
                         Trait.INVARIANT)
                 .check(
                         "everyone-heard",
                         "every message has reached all peers that had joined and are still up."
                                 + " The check is vacuous if no message was delivered, or if a running peer has not joined",
-                        run -> new GossipChecks.EveryoneHeard().covering(run.nodes(), Joined.class::isInstance))
+                        (run, shared) -> new GossipChecks.EveryoneHeard(shared.of(DELIVERIES))
+                                .covering(run.nodes(), Joined.class::isInstance))
                 .check(
                         "dead-reported",
                         "every peer that is down was removed from the list of a seed."
                                 + " The check is vacuous until a seed has removed a peer."
                                 + " It covers only peers that had a live neighbour. If no seed lists a peer any more, a neighbour only has to declare it dead",
-                        run -> new GossipChecks.DeadReported(/* needsCrash= */ true))
+                        (run, shared) -> deadReported(shared, /* needsCrash= */ true))
                 .check(
                         "no-unreported-deaths",
                         "like dead-reported, but it also passes if no peer crashes. The check is vacuous if no peer has a neighbour",
-                        run -> new GossipChecks.DeadReported(/* needsCrash= */ false),
+                        (run, shared) -> deadReported(shared, /* needsCrash= */ false),
                         Trait.GIVES_WAY,
                         Trait.TRUE_AT_FIRST)
                 .check(
                         "no-false-deaths",
                         "no live peer is declared dead. A restarted peer may be declared dead if it was down for one of the missed replies. The check is vacuous if no peer has a neighbour",
-                        run -> GossipChecks.noFalseDeaths(),
+                        (run, shared) -> GossipChecks.noFalseDeaths(shared.of(FAILURES)),
                         Trait.INVARIANT)
                 .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
                 .metric(DELIVERIES.metric(
@@ -91,28 +99,33 @@ public final class GossipMetrics {
                         "gossip.false-deaths", COUNT, "live neighbours that were declared dead", Failures::falseDeaths))
                 .answer(GossipAnswer::coverage)
                 .appearances(GossipAppearances::new)
-                .report("dead-peers", run -> deathReports(run, detection))
+                .reportOfAggregates("dead-peers", run -> new DeathReports(run.of(deaths), run.of(ENTRIES)))
                 .reportOfAggregates(
                         "overlay", run -> new OverlayReport(run.of(OVERLAY), run.of(DELIVERIES), run.of(FAILURES)));
     }
 
-    private static <C> DeathReports deathReports(Deployment<C> run, Function<C, FailureDetection> detection) {
+    private static Condition deadReported(SharedAggregates run, boolean needsCrash) {
+        return new GossipChecks.DeadReported(run.of(FAILURES), run.of(OVERLAY), run.of(ENTRIES), needsCrash);
+    }
+
+    private static <C> Deaths deaths(List<NodeGroup<C>> groups, Function<C, FailureDetection> detection) {
         Map<Address, Integer> misses = new HashMap<>();
-        run.groups()
-                .forEach(group -> group.nodes()
-                        .forEach(node ->
-                                misses.put(node, detection.apply(group.config()).misses())));
-        int usual = detection.apply(run.config()).misses();
-        return new DeathReports(node -> misses.getOrDefault(node, usual));
+        for (NodeGroup<C> group : groups) {
+            int fatal = detection.apply(group.config()).misses();
+            group.nodes().forEach(node -> misses.put(node, fatal));
+        }
+        int usual = detection.apply(groups.get(0).config()).misses();
+        return new Deaths(node -> misses.getOrDefault(node, usual));
     }
 
     /** Adds the checks and metrics that need peers which report their links, and messages which count their hops. */
-    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofLinks() {
+    static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofLinks() {
         return peer -> peer.check(
                         "seeds-know",
                         "the seeds list the correct degree of every live peer."
                                 + " The check is vacuous if a running peer is missing from the lists of all running seeds",
-                        run -> new GossipChecks.SeedsKnow().covering(run.nodes(), Joined.class::isInstance))
+                        (run, shared) -> new GossipChecks.SeedsKnow(shared.of(SEED_LISTS))
+                                .covering(run.nodes(), Joined.class::isInstance))
                 .metric(SEED_LISTS.metric(
                         "seeds.wrong-degrees",
                         COUNT,

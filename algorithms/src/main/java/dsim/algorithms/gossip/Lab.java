@@ -103,7 +103,7 @@ final class Lab {
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .action("say", "makes a peer originate one more message", new Say(new Form(Dialect.HANDOUT, "")))
-                .with(GossipMetrics.ofNetworks(LabPeer.Config::detection))
+                .with(GossipMetrics.ofNetworks(LabPeer.Config.class, LabPeer.Config::detection))
                 .appearances(JoinAppearances::new)
                 .narrator(LabNarration.SENTENCES)
                 .live(

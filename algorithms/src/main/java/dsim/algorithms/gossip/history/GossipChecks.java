@@ -1,25 +1,20 @@
 package dsim.algorithms.gossip.history;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.history.Deliveries.Duplicate;
 import dsim.algorithms.gossip.history.Failures.FalseDeath;
 import dsim.algorithms.gossip.history.SeedLists.WrongEntry;
-import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
-import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** The conditions that a scenario can expect of a gossip network. */
+/** The conditions that a scenario can expect of a gossip network. They read histories, which must receive each event first. */
 public final class GossipChecks {
 
     private static final String LINK_PEERS = "Make sure that two peers can become neighbours";
@@ -28,9 +23,8 @@ public final class GossipChecks {
     private GossipChecks() {}
 
     /** No peer accepts the same message as new twice in one incarnation, nor its own. */
-    public static Condition noDuplicateDelivery() {
-        Deliveries observed = new Deliveries();
-        return Condition.of(
+    public static Condition noDuplicateDelivery(Deliveries observed) {
+        return Condition.reading(
                         observed,
                         deliveries -> deliveries.duplicate().isEmpty(),
                         deliveries -> deliveries
@@ -47,13 +41,10 @@ public final class GossipChecks {
     }
 
     /** Every message has reached its audience, and there is at least one. */
-    public static final class EveryoneHeard implements Condition {
-        private final Deliveries deliveries = new Deliveries();
+    public record EveryoneHeard(Deliveries deliveries) implements Condition {
 
         @Override
-        public void on(TraceEvent event) {
-            deliveries.on(event);
-        }
+        public void on(TraceEvent event) {}
 
         @Override
         public boolean holds() {
@@ -124,8 +115,7 @@ public final class GossipChecks {
         }
     }
 
-    public static Condition noFalseDeaths() {
-        Failures observed = new Failures();
+    public static Condition noFalseDeaths(Failures observed) {
         MissedReplies missed = new MissedReplies(observed);
         return Condition.of(
                         missed,
@@ -149,58 +139,43 @@ public final class GossipChecks {
      * declared dead, and peers that were declared dead and that no seed lists any more.
      */
     public static final class DeadReported implements Condition {
-        private final Failures failures = new Failures();
-        private final Overlay overlay = new Overlay();
+        private final Failures failures;
+        private final Overlay overlay;
+        private final SeedEntries entries;
         private Optional<PeerId> due = Optional.empty();
         private long computedAt = -1;
-
-        /** The peers that each seed of this run lists. A seed begins with an empty list when it restarts. */
-        private final Map<Address, Set<Address>> lists = new HashMap<>();
-
-        private final Set<Address> down = new HashSet<>();
 
         /** Whether a run without a reported crash is vacuous. Otherwise it is enough that peers have watched each other. */
         private final boolean needsCrash;
 
-        public DeadReported(boolean needsCrash) {
+        public DeadReported(Failures failures, Overlay overlay, SeedEntries entries, boolean needsCrash) {
+            this.failures = failures;
+            this.overlay = overlay;
+            this.entries = entries;
             this.needsCrash = needsCrash;
         }
 
         @Override
         public void on(TraceEvent event) {
-            failures.on(event);
-            overlay.on(event);
-            if (event.subject() instanceof Registered registered) {
-                listOf(event.node()).add(registered.peer().address());
-            } else if (event.subject() instanceof Removed removed) {
-                listOf(event.node()).remove(removed.peer().address());
-            } else if (event.kind() == TraceEvent.Kind.CRASH) {
-                down.add(event.node());
-            } else if (event.kind() == TraceEvent.Kind.START) {
-                down.remove(event.node());
-                if (lists.replace(event.node(), new HashSet<>()) != null) {
-                    computedAt = -1;
-                }
-            }
-            if (event.kind() != TraceEvent.Kind.SEND && event.kind() != TraceEvent.Kind.DELIVER) {
-                long now = overlay.changes() + failures.changes();
-                if (now != computedAt) {
-                    computedAt = now;
-                    due = failures.unreported().values().stream()
-                            .filter(peer ->
-                                    failures.isDetected(peer) ? mayBeListed(peer) : overlay.isWatched(peer.address()))
-                            .findFirst();
-                }
+            long changes = overlay.changes() + failures.changes();
+            boolean isRestartOfSeed =
+                    event.kind() == TraceEvent.Kind.START && entries.all().containsKey(event.node());
+            if (changes != computedAt || isRestartOfSeed) {
+                computedAt = changes;
+                due = failures.unreported().values().stream()
+                        .filter(this::isDue)
+                        .findFirst();
             }
         }
 
-        private Set<Address> listOf(Address seed) {
-            return lists.computeIfAbsent(seed, first -> new HashSet<>());
+        private boolean isDue(PeerId peer) {
+            return failures.isDetected(peer) ? mayBeListed(peer) : overlay.isWatched(peer.address());
         }
 
         /** If the seeds are other programs, their lists are unknown. */
         private boolean mayBeListed(PeerId peer) {
-            return lists.isEmpty() || lists.values().stream().anyMatch(list -> list.contains(peer.address()));
+            Collection<Map<Address, PeerId>> lists = entries.all().values();
+            return lists.isEmpty() || lists.stream().anyMatch(list -> list.containsKey(peer.address()));
         }
 
         @Override
@@ -217,11 +192,12 @@ public final class GossipChecks {
         @Override
         public String explanation() {
             if (!holds()) {
-                int crashedSeeds = Sets.intersection(lists.keySet(), down).size();
+                int crashedSeeds = entries.crashedSeeds();
                 return node().host() + " is down, and no seed has removed it"
                         + (crashedSeeds == 0
                                 ? ""
-                                : "; " + crashedSeeds + " of " + Numbers.counted(lists.size(), "seed") + " crashed");
+                                : "; " + crashedSeeds + " of "
+                                        + Numbers.counted(entries.all().size(), "seed") + " crashed");
             }
             int unwatched = failures.undetected().size();
             int unlisted = failures.unreported().size() - unwatched;
@@ -246,15 +222,10 @@ public final class GossipChecks {
     }
 
     /** The seeds list the correct degree of every live peer. */
-    public static final class SeedsKnow implements Condition {
-        private final Overlay overlay = new Overlay();
-        private final SeedLists lists = new SeedLists(overlay);
+    public record SeedsKnow(SeedLists lists) implements Condition {
 
         @Override
-        public void on(TraceEvent event) {
-            overlay.on(event);
-            lists.on(event);
-        }
+        public void on(TraceEvent event) {}
 
         @Override
         public Optional<Judged> judged() {

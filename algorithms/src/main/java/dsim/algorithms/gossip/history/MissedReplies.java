@@ -25,14 +25,13 @@ final class MissedReplies implements TraceSink {
 
     private ImmutableList<TraceEvent> facts = ImmutableList.of();
 
-    /** Creates the sink, which passes the events on to the given failures. */
+    /** The failures must receive each event before this object does. */
     MissedReplies(Failures failures) {
         this.failures = failures;
     }
 
     @Override
     public void on(TraceEvent event) {
-        failures.on(event);
         if (!facts.isEmpty()) {
             return;
         }

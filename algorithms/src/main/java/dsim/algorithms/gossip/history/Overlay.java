@@ -1,6 +1,7 @@
 package dsim.algorithms.gossip.history;
 
 import com.google.common.collect.ContiguousSet;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.actor.Address;
@@ -45,6 +46,11 @@ public final class Overlay extends OverlayGraph {
         private ImmutableIntArray lastNeighbours = ImmutableIntArray.of();
 
         private final IntSet neighbours = new IntSet();
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
     }
 
     @Override

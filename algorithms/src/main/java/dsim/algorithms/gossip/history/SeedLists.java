@@ -3,6 +3,7 @@ package dsim.algorithms.gossip.history;
 import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
@@ -67,6 +68,11 @@ public final class SeedLists implements TraceSink {
     public SeedLists(Overlay overlay) {
         this.overlay = overlay;
         overlay.onChange(peer -> seeds.values().forEach(seed -> check(seed, peer)));
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
     }
 
     @Override

@@ -8,6 +8,8 @@ import com.google.common.collect.SetMultimap;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.gossip.history.Deaths;
+import dsim.algorithms.gossip.history.SeedEntries;
 import dsim.algorithms.gossip.lab.LabObservation;
 import dsim.algorithms.gossip.lab.LabPeer;
 import dsim.algorithms.gossip.protocol.GossipObservation;
@@ -42,7 +44,7 @@ public final class LivePeers implements AdvisingObserver {
     private final Set<String> joined = new LinkedHashSet<>();
     private final LabPeer.Config config;
     private final Set<Address> known = new LinkedHashSet<>();
-    private final DeathReports deaths;
+    private final Deaths deaths;
     private final Set<Address> unreachableSeeds = new HashSet<>();
     private int started;
     private boolean haveJoinsOverlapped;
@@ -51,7 +53,7 @@ public final class LivePeers implements AdvisingObserver {
 
     public LivePeers(LabPeer.Config config) {
         this.config = config;
-        this.deaths = new DeathReports(peer -> config.detection().misses());
+        this.deaths = new Deaths(peer -> config.detection().misses());
     }
 
     public record Options(
@@ -129,7 +131,7 @@ public final class LivePeers implements AdvisingObserver {
                 ? ImmutableList.of()
                 : ImmutableList.of(Answer.in(List.of(
                         Answer.of(messages, GossipAnswer.duplicates(received, copies - received)),
-                        deaths.answer(),
+                        new DeathReports(deaths, new SeedEntries()).answer(),
                         joined.size() == 1
                                 ? Answer.of(neighboursOf(joined.iterator().next()))
                                 : degrees())));

@@ -49,12 +49,12 @@ class ChurnTest {
                 classroom.restart(rng.between(crash.plusMillis(1), crash.plusSeconds(50)), victim, rng.chance(0.5));
             }
         }
-        GossipChecks.DeadReported reported = classroom.listen(new GossipChecks.DeadReported(true));
-        Condition falseDeaths = classroom.listen(GossipChecks.noFalseDeaths());
-        Condition duplicates = classroom.listen(GossipChecks.noDuplicateDelivery());
-        GossipChecks.SeedsKnow seedsKnow = classroom.listen(new GossipChecks.SeedsKnow());
+        GossipChecks.DeadReported reported = classroom.deadReported();
+        Condition falseDeaths = classroom.listen(GossipChecks.noFalseDeaths(classroom.listen(new Failures())));
+        Condition duplicates = classroom.listen(GossipChecks.noDuplicateDelivery(classroom.listen(new Deliveries())));
         Overlay overlay = classroom.overlay();
         SeedLists lists = classroom.listen(new SeedLists(classroom.overlay()));
+        GossipChecks.SeedsKnow seedsKnow = new GossipChecks.SeedsKnow(lists);
         RecordedEvents events = classroom.listen(new RecordedEvents());
 
         var simulation = classroom.build();

@@ -146,6 +146,11 @@ public final class Classroom {
         return sink;
     }
 
+    GossipChecks.DeadReported deadReported() {
+        return listen(
+                new GossipChecks.DeadReported(listen(new Failures()), overlay(), listen(new SeedEntries()), true));
+    }
+
     Overlay overlay() {
         return listen(new Overlay());
     }

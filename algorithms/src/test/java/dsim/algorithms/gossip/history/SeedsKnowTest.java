@@ -32,9 +32,9 @@ class SeedsKnowTest {
     private static final PeerId C = new PeerId(Address.of("c", 1), 1);
     private static final PeerId A_AGAIN = new PeerId(A.address(), 2);
 
-    private final GossipChecks.SeedsKnow seedsKnow = new GossipChecks.SeedsKnow();
     private final Overlay overlay = new Overlay();
     private final SeedLists lists = new SeedLists(overlay);
+    private final GossipChecks.SeedsKnow seedsKnow = new GossipChecks.SeedsKnow(lists);
     private final TraceEvent event = new TraceEvent();
 
     @BeforeEach
@@ -55,7 +55,6 @@ class SeedsKnowTest {
     }
 
     private void emit(TraceEvent event) {
-        seedsKnow.on(event);
         overlay.on(event);
         lists.on(event);
     }

@@ -105,7 +105,7 @@ class TrafficTest {
 
         Overlay after = classroom.overlay();
         SeedLists lists = classroom.listen(new SeedLists(classroom.overlay()));
-        GossipChecks.DeadReported reported = classroom.listen(new GossipChecks.DeadReported(true));
+        GossipChecks.DeadReported reported = classroom.deadReported();
         RecordedEvents events = classroom.listen(new RecordedEvents());
         Address victim = classroom.peers().get(2);
         classroom.withLivenessEvery(PERIOD);
