@@ -14,6 +14,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Param;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.chord.client.ChordClient;
 import dsim.algorithms.chord.history.ChordTheory;
@@ -47,7 +48,8 @@ public final class Chord implements AlgorithmProvider {
 
     private static final String EARLIER_ANSWERS = "a restarted node ignores answers to requests from before its crash";
     private static final Aggregate<RingView> RING = new Aggregate<>(RingView::new);
-    private static final Aggregate<LookupStatistics> LOOKUPS = new Aggregate<>(LookupStatistics::new);
+    private static final Aggregate<LookupStatistics> LOOKUPS =
+            new Aggregate<>(run -> new LookupStatistics(run.of(RING)));
 
     public record KeyArgument(@Param("the key") String key) {}
 
@@ -135,55 +137,58 @@ public final class Chord implements AlgorithmProvider {
                         "one-ring",
                         "the successors form one cycle, and every live member is on it or leads to it."
                                 + " The check is vacuous if only one node runs, or if a running node has not joined",
-                        run -> new RingCheck(RingCheck::oneRing).covering(run.nodes(), Linked.class::isInstance))
+                        (run, shared) -> new RingCheck(shared.of(RING), RingCheck::oneRing)
+                                .covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "ring-lost",
                         "a live member has no live successor. The check is vacuous with a single member",
-                        run -> new RingCheck(RingCheck::ringLost))
+                        (run, shared) -> new RingCheck(shared.of(RING), RingCheck::ringLost))
                 .check(
                         "separate-rings",
                         "there are several rings. The check is vacuous with a single member",
-                        run -> new RingCheck(RingCheck::separateRings))
+                        (run, shared) -> new RingCheck(shared.of(RING), RingCheck::separateRings))
                 .check(
                         "two-rings",
                         "there are exactly two rings. The check is vacuous with a single member",
-                        run -> new RingCheck(RingCheck::twoRings),
+                        (run, shared) -> new RingCheck(shared.of(RING), RingCheck::twoRings),
                         Trait.GIVES_WAY)
                 .check(
                         "split-by-partition",
                         "there are several rings, but there was only one when the first partition began. The check is vacuous with a single member",
-                        run -> new SplitByPartition(),
+                        (run, shared) -> new SplitByPartition(shared.of(RING)),
                         Trait.GIVES_WAY)
                 .check(
                         "ordered-ring",
                         "the ring passes all identifiers once."
                                 + " The check is vacuous if only one node runs, or if a running node has not joined",
-                        run -> new RingCheck(RingCheck::orderedRing).covering(run.nodes(), Linked.class::isInstance))
+                        (run, shared) -> new RingCheck(shared.of(RING), RingCheck::orderedRing)
+                                .covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "successors-right",
                         "each member's successor is the next live member."
                                 + " The check is vacuous if only one node runs, or if a running node has not joined",
-                        run -> new RingCheck(RingCheck::successorsRight)
+                        (run, shared) -> new RingCheck(shared.of(RING), RingCheck::successorsRight)
                                 .covering(run.nodes(), Linked.class::isInstance))
                 .check(
                         "keys-at-their-owner",
                         "the owner of each entry holds it. The check is vacuous if no entry is stored",
-                        run -> RingCheck.ofEntries())
+                        (run, shared) -> RingCheck.ofEntries(shared.of(RING)))
                 .check(
                         "values-kept",
                         "a live member holds each key whose put was acknowledged, unless a client has removed the key. The check is vacuous without such a key",
-                        run -> new ValuesKept(run.config()),
+                        (run, shared) -> new ValuesKept(shared.of(RING), run.config()),
                         Trait.GIVES_WAY)
                 .check(
                         "stable-base",
                         "r + 1 members have never left, as the corrected protocol requires."
                                 + " The check is vacuous if there never were r + 1 members",
-                        run -> new StableBase(run.config().successors()),
+                        (run, shared) ->
+                                new StableBase(shared.of(RING), run.config().successors()),
                         Trait.INVARIANT)
                 .check(
                         "lookups-right",
                         "every lookup found the owner. The check is vacuous if no lookup has finished",
-                        run -> new LookupStatistics(),
+                        (run, shared) -> shared.of(LOOKUPS).allRight(),
                         Trait.INVARIANT)
                 .history(Linearizable.Model.MAP)
                 .metric(LOOKUPS.metric(
@@ -203,7 +208,7 @@ public final class Chord implements AlgorithmProvider {
                         LookupStatistics::failures))
                 .metric(RING.metric("chord.keys", COUNT, "entries that each member owns at the end", RingView::load))
                 .metric("chord.maintenance", COUNT, "repair messages per node and second", Maintenance::new)
-                .report("chord-ring", run -> new RingReport(run.config()))
+                .reportOfAggregates("chord-ring", Chord::report)
                 .appearances(run -> new ChordAppearances(
                         run.config(),
                         run.nodes(),
@@ -226,6 +231,11 @@ public final class Chord implements AlgorithmProvider {
                 .revision(5, "with short identifiers, a removal names its key", "messages.by-type", "messages.bytes")
                 .revision(6, "after a failure, copies return to their owners, and newcomers try other nodes")
                 .build();
+    }
+
+    private static RingReport report(SharedAggregates run) {
+        ChordConfig config = run.groups(ChordConfig.class).get(0).config();
+        return new RingReport(config, run.of(RING), run.of(LOOKUPS));
     }
 
     /**

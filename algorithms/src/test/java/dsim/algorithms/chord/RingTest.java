@@ -152,13 +152,13 @@ class RingTest {
         ImmutableList<Address> nodes = SimulatedRing.nodes(4);
         SimulatedRing ring = new SimulatedRing(nodes, Duration.ZERO, seconds(1), 160, 3, 3, Rules.CORRECTED);
         ring.cutOff(seconds(5), seconds(20), nodes.get(0), nodes.subList(1, 4));
-        RingCheck separate = new RingCheck(RingCheck::separateRings);
-        RingCheck ordered = new RingCheck(RingCheck::orderedRing);
+        RingView view = new RingView();
+        RingCheck separate = new RingCheck(view, RingCheck::separateRings);
+        RingCheck ordered = new RingCheck(view, RingCheck::orderedRing);
         boolean[] wasSeparate = {false};
 
         ring.run(seconds(40), event -> {
-            separate.on(event);
-            ordered.on(event);
+            view.on(event);
             wasSeparate[0] |= separate.holds();
         });
 
@@ -199,11 +199,15 @@ class RingTest {
         for (int i = 0; i < 300; i++) {
             ring.request(seconds(0.2), nodes.get(i), new Action.Lookup("key " + i));
         }
-        LookupStatistics lookups = new LookupStatistics();
+        RingView view = new RingView();
+        LookupStatistics lookups = new LookupStatistics(view);
 
-        ring.run(seconds(30), lookups);
+        ring.run(seconds(30), event -> {
+            view.on(event);
+            lookups.on(event);
+        });
 
-        assertTrue(lookups.holds(), lookups.explanation());
+        assertTrue(lookups.allRight().holds(), lookups.allRight().explanation());
         assertEquals(5, lookups.pathLength().parts().get("with-owner"), 0.7);
         assertEquals(5, lookups.timeouts().value().orElseThrow(), 0.7);
     }

@@ -4,23 +4,25 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.Condition;
-import dsim.check.Judged;
 import dsim.check.Measurement;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/** Counts lookups, and compares each with the owner at the time of its end: {@code lookups-right}. */
-public final class LookupStatistics implements Condition {
+/** Counts lookups, and compares each with the owner at the time of its end. */
+public final class LookupStatistics implements TraceSink {
 
     /** Up to so many lookups are counted in the answer, instead of being given as a share. */
     private static final int FEW_LOOKUPS = 20;
 
-    private final RingView ring = new RingView();
+    private final RingView ring;
     private final TreeMap<Integer, Long> byHops = new TreeMap<>();
+    private final TreeMap<Integer, LookedUp> examples = new TreeMap<>();
     private long asked;
     private long askedWithOwner;
     private long lookups;
@@ -29,14 +31,18 @@ public final class LookupStatistics implements Condition {
     private String firstWrong = "";
     private long firstWrongNanos;
 
+    public LookupStatistics(RingView ring) {
+        this.ring = ring;
+    }
+
     @Override
     public void on(TraceEvent event) {
-        ring.on(event);
         if (event.subject() instanceof LookedUp lookup) {
             lookups++;
             timeouts += lookup.timeouts();
             Optional<Peer> right = ring.owner(lookup.id());
             Optional<Peer> found = lookup.owner();
+            found.ifPresent(owner -> examples.put(lookup.path().size(), lookup));
             if (found.isPresent() && (found.equals(right) || !ring.isObserved(found.get()))) {
                 byHops.merge(lookup.hops(), 1L, Long::sum);
                 asked += lookup.hops();
@@ -54,19 +60,20 @@ public final class LookupStatistics implements Condition {
         }
     }
 
-    @Override
-    public boolean holds() {
-        return failures == 0;
+    /** The check {@code lookups-right}. */
+    public Condition allRight() {
+        return Condition.reading(this, any -> failures == 0, LookupStatistics::explanation, any -> Optional.empty())
+                .judging("lookup", () -> lookups)
+                .advising("Add a workload with lookups, and run until one has finished");
     }
 
-    @Override
-    public Optional<Judged> judged() {
-        return Optional.of(new Judged(lookups, "lookup"));
+    private String explanation() {
+        return failures == 0 ? lookups + " lookups found the owner" : firstWrong;
     }
 
-    @Override
-    public String explanation() {
-        return firstWrong.isEmpty() ? lookups + " lookups found the owner" : firstWrong;
+    /** For each length of a path, the last lookup that found an owner. */
+    public NavigableMap<Integer, LookedUp> examples() {
+        return examples;
     }
 
     /** Members asked by successful lookups: the mean by both conventions, and quantiles without the owner. */
@@ -105,11 +112,6 @@ public final class LookupStatistics implements Condition {
     /** The share of lookups that found no owner or a wrong one. */
     public Measurement failures() {
         return lookups == 0 ? Measurement.NONE : Measurement.of(lookups, (double) failures / lookups);
-    }
-
-    @Override
-    public String advice() {
-        return "Add a workload with lookups, and run until one has finished";
     }
 
     /** The mean length of the lookups as a sentence; empty if there was none. */

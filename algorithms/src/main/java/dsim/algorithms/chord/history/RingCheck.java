@@ -21,11 +21,10 @@ public final class RingCheck implements Condition {
 
     private static final String ENTRY = "entry";
 
-    private final RingView ring = new RingView();
+    private final RingView ring;
     private final Function<RingView, Optional<String>> defect;
     private final String noun;
     private final ToLongFunction<RingView> cases;
-    private final Map<Peer, TraceEvent> lastLinks = new HashMap<>();
     private long evaluatedAt = -1;
     private Optional<String> found = Optional.empty();
 
@@ -34,36 +33,35 @@ public final class RingCheck implements Condition {
      *
      * @param defect the defect of the ring, if there is one
      */
-    public RingCheck(Function<RingView, Optional<String>> defect) {
+    public RingCheck(RingView ring, Function<RingView, Optional<String>> defect) {
         this(
+                ring,
                 defect,
                 "member",
-                ring -> ring.members().size() < 2 ? 0 : ring.members().size());
+                view -> view.members().size() < 2 ? 0 : view.members().size());
     }
 
-    private RingCheck(Function<RingView, Optional<String>> defect, String noun, ToLongFunction<RingView> cases) {
+    private RingCheck(
+            RingView ring, Function<RingView, Optional<String>> defect, String noun, ToLongFunction<RingView> cases) {
+        this.ring = ring;
         this.defect = defect;
         this.noun = noun;
         this.cases = cases;
     }
 
     /** {@code keys-at-their-owner}, which examines the entries. */
-    public static RingCheck ofEntries() {
-        return new RingCheck(
-                RingCheck::keysAtTheirOwner,
-                ENTRY,
-                ring -> ring.members().stream()
-                        .mapToLong(member -> ring.entriesOf(member.self().id()).size())
-                        .sum());
+    public static RingCheck ofEntries(RingView ring) {
+        return new RingCheck(ring, RingCheck::keysAtTheirOwner, ENTRY, RingCheck::countEntries);
+    }
+
+    private static long countEntries(RingView ring) {
+        return ring.members().stream()
+                .mapToLong(member -> ring.entriesOf(member.self().id()).size())
+                .sum();
     }
 
     @Override
-    public void on(TraceEvent event) {
-        ring.on(event);
-        if (event.subject() instanceof Linked linked) {
-            lastLinks.put(linked.self(), event.copy());
-        }
-    }
+    public void on(TraceEvent event) {}
 
     private Optional<String> defect() {
         if (evaluatedAt != ring.changes()) {
@@ -94,7 +92,7 @@ public final class RingCheck implements Condition {
         return Cycles.of(ring)
                 .lost()
                 .or(() -> withWrongSuccessor(ring).map(Linked::self))
-                .map(lastLinks::get)
+                .flatMap(ring::lastLinks)
                 .map(ImmutableList::of)
                 .orElse(ImmutableList.of());
     }

@@ -2,6 +2,7 @@ package dsim.algorithms.chord.history;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithms.chord.protocol.ChordObservation;
@@ -19,12 +20,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** All live members with their pointers and entries, as an observer sees them who knows every node. */
+/** All live members with their pointers and entries, as an observer sees them who knows every node. It receives each event before its readers do. */
 public final class RingView implements TraceSink {
 
     private final TreeMap<BigInteger, Linked> members = new TreeMap<>();
@@ -33,13 +35,24 @@ public final class RingView implements TraceSink {
     private final Map<BigInteger, Multiset<BigInteger>> entries = new HashMap<>();
 
     private final Set<Address> nodes = new HashSet<>();
+    private final Map<Peer, TraceEvent> lastLinks = new HashMap<>();
+    private final Map<Address, String> outside = new LinkedHashMap<>();
     private long changes;
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
 
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof Linked linked) {
             members.put(linked.self().id(), linked);
+            lastLinks.put(linked.self(), event.copy());
+            outside.remove(event.node());
             changes++;
+        } else if (event.subject() instanceof ChordObservation.NotJoined failed) {
+            outside.put(event.node(), failed.reason());
         } else if (event.subject() instanceof Left left) {
             remove(left.self().id());
         } else if (event.subject() instanceof Stored stored) {
@@ -54,6 +67,7 @@ public final class RingView implements TraceSink {
         } else if (event.kind() == TraceEvent.Kind.START) {
             nodes.add(event.node());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            outside.remove(event.node());
             String host = event.node().host();
             members.values().stream()
                     .map(Linked::self)
@@ -81,6 +95,16 @@ public final class RingView implements TraceSink {
 
     public Collection<Linked> members() {
         return Collections.unmodifiableCollection(members.values());
+    }
+
+    /** The running nodes that have tried to join in vain, each with its reason. */
+    public Map<Address, String> outside() {
+        return outside;
+    }
+
+    /** The event in which a member last reported its pointers. */
+    Optional<TraceEvent> lastLinks(Peer member) {
+        return Optional.ofNullable(lastLinks.get(member));
     }
 
     boolean isMember(BigInteger id) {

@@ -10,13 +10,16 @@ import java.util.Optional;
 /** The condition {@code split-by-partition}: there are several rings, although the ring was whole when the first partition began. */
 public final class SplitByPartition implements Condition {
 
-    private final RingCheck separate = new RingCheck(RingCheck::separateRings);
+    private final RingCheck separate;
     private boolean hasPartition;
     private boolean wasSplitBefore;
 
+    public SplitByPartition(RingView ring) {
+        this.separate = new RingCheck(ring, RingCheck::separateRings);
+    }
+
     @Override
     public void on(TraceEvent event) {
-        separate.on(event);
         if (!hasPartition
                 && event.kind() == TraceEvent.Kind.FAULT
                 && event.faultKind().equals(FaultKind.PARTITION.toString())) {

@@ -16,8 +16,9 @@ import java.util.Set;
 public final class StableBase implements Condition {
 
     private final int size;
-    private final RingView ring = new RingView();
+    private final RingView ring;
     private final Set<BigInteger> base = new HashSet<>();
+    private long seenChanges;
     private long completeAtNanos = Long.MAX_VALUE;
 
     /**
@@ -25,17 +26,17 @@ public final class StableBase implements Condition {
      *
      * @param successors the length r of the successor lists
      */
-    public StableBase(int successors) {
+    public StableBase(RingView ring, int successors) {
+        this.ring = ring;
         this.size = successors + 1;
     }
 
     @Override
     public void on(TraceEvent event) {
-        long changes = ring.changes();
-        ring.on(event);
-        if (ring.changes() == changes) {
+        if (ring.changes() == seenChanges) {
             return;
         }
+        seenChanges = ring.changes();
         if (event.subject() instanceof Linked linked && event.timeNanos() <= completeAtNanos) {
             base.add(linked.self().id());
             completeAtNanos = base.size() >= size ? event.timeNanos() : Long.MAX_VALUE;

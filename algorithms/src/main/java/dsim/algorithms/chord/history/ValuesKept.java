@@ -16,19 +16,19 @@ import java.util.Set;
 /** The check {@code values-kept}. It notices a key that has lost all its copies, of which {@code keys-at-their-owner} sees nothing. */
 public final class ValuesKept implements Condition {
     private final ChordConfig config;
-    private final RingView ring = new RingView();
+    private final RingView ring;
     private final Set<String> stored = new LinkedHashSet<>();
 
     /** A removal may take effect without an answer, and even after a later put. So these keys are not judged. */
     private final Set<String> removed = new HashSet<>();
 
-    public ValuesKept(ChordConfig config) {
+    public ValuesKept(RingView ring, ChordConfig config) {
+        this.ring = ring;
         this.config = config;
     }
 
     @Override
     public void on(TraceEvent event) {
-        ring.on(event);
         if (event.subject() instanceof Operation.Remove remove) {
             removed.add(remove.key());
         } else if (event.subject() instanceof Answered answered

@@ -3,6 +3,8 @@ package dsim.algorithms.chord.live;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.chord.history.LookupStatistics;
+import dsim.algorithms.chord.history.RingView;
 import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
@@ -22,7 +24,9 @@ import java.util.stream.Stream;
 public final class LiveMember implements AdvisingObserver {
 
     private final ChordConfig config;
-    private final RingReport ring;
+    private final RingView ring = new RingView();
+    private final LookupStatistics lookups = new LookupStatistics(ring);
+    private final RingReport report;
     private Optional<String> failure = Optional.empty();
     private Optional<Linked> latest = Optional.empty();
     private Optional<Fingers> fingers = Optional.empty();
@@ -30,12 +34,14 @@ public final class LiveMember implements AdvisingObserver {
 
     public LiveMember(ChordConfig config) {
         this.config = config;
-        this.ring = new RingReport(config);
+        this.report = new RingReport(config, ring, lookups);
     }
 
     @Override
     public void on(TraceEvent event) {
         ring.on(event);
+        lookups.on(event);
+        report.on(event);
         if (event.subject() instanceof Linked links) {
             latest = Optional.of(links);
         } else if (event.subject() instanceof Fingers changed) {
@@ -53,7 +59,7 @@ public final class LiveMember implements AdvisingObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        return ImmutableList.of(Answer.in(ring.sections()));
+        return ImmutableList.of(Answer.in(report.sections()));
     }
 
     @Override

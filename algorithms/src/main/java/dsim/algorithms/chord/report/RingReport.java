@@ -1,6 +1,7 @@
 package dsim.algorithms.chord.report;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithms.chord.history.LastJoin;
@@ -11,7 +12,6 @@ import dsim.algorithms.chord.node.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
-import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
@@ -30,11 +30,9 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The answer of a simulated or live ring: the requests of clients, the members at the end, and their finger tables. */
@@ -50,25 +48,21 @@ public final class RingReport implements ReportObserver {
     private static final int SUCCESSORS = 4;
 
     private final BigDecimal circle;
-    private final RingView ring = new RingView();
+    private final RingView ring;
 
     private final ChordConfig config;
     private final FingerTables fingers;
     private final RequestTable requests = new RequestTable(this::nameWithId);
-    private final LookupStatistics statistics = new LookupStatistics();
+    private final LookupStatistics statistics;
 
     /** The member at which the latest lookup of each node began. */
     private final Map<Address, Peer> origins = new HashMap<>();
 
-    /** The last lookup of each length. */
-    private final TreeMap<Integer, LookedUp> lookups = new TreeMap<>();
-
     private final LastJoin lastJoin;
 
-    /** The running nodes that have tried to join in vain, each with its reason. */
-    private final Map<Address, String> outside = new LinkedHashMap<>();
-
-    public RingReport(ChordConfig config) {
+    public RingReport(ChordConfig config, RingView ring, LookupStatistics statistics) {
+        this.ring = ring;
+        this.statistics = statistics;
         this.config = config;
         this.fingers = new FingerTables(config);
         this.lastJoin = new LastJoin(config.format().space(), ring);
@@ -77,24 +71,20 @@ public final class RingReport implements ReportObserver {
     }
 
     @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
+
+    @Override
     public void on(TraceEvent event) {
-        ring.on(event);
         fingers.on(event);
         lastJoin.on(event);
-        statistics.on(event);
         if (event.subject() instanceof Linked linked) {
             origins.putIfAbsent(event.node(), linked.self());
-            outside.remove(event.node());
-        } else if (event.subject() instanceof NotJoined failed) {
-            outside.put(event.node(), failed.reason());
         } else if (event.subject() instanceof LookedUp lookup) {
             origins.put(event.node(), lookup.self());
-            lookup.owner().ifPresent(found -> lookups.put(lookup.path().size(), lookup));
         } else if (event.subject() instanceof Answered request) {
             onAnswered(event.node(), request);
-        } else if (event.kind() == TraceEvent.Kind.CRASH) {
-
-            outside.remove(event.node());
         }
     }
 
@@ -115,7 +105,7 @@ public final class RingReport implements ReportObserver {
         if (members.isEmpty()) {
             return ImmutableList.of();
         }
-        Optional<LookedUp> lookup = lookups.descendingMap().values().stream()
+        Optional<LookedUp> lookup = statistics.examples().descendingMap().values().stream()
                 .filter(each -> members.containsAll(route(each)))
                 .findFirst();
         List<Peer> named = members.size() <= NAMED
@@ -146,7 +136,7 @@ public final class RingReport implements ReportObserver {
                 requests.answer(),
                 Emphasis.CONCLUSION.of(
                         isWhollyObserved() ? requests.newOwner(key -> ring.owner(config.idOf(key))) : ""),
-                Emphasis.PROBLEM.of(outside.isEmpty() ? "" : outsiders(), collisions),
+                Emphasis.PROBLEM.of(ring.outside().isEmpty() ? "" : outsiders(), collisions),
                 requests.isEmpty() ? Answer.of(join) : Emphasis.DETAIL.of(join),
                 Answer.of(state()));
         if (requests.isEmpty() && !summary.sentences().isEmpty()) { // the run only measures random lookups
@@ -157,6 +147,7 @@ public final class RingReport implements ReportObserver {
     }
 
     private String outsiders() {
+        Map<Address, String> outside = ring.outside();
         Map.Entry<Address, String> first = outside.entrySet().iterator().next();
         return first.getKey().host()
                 + (outside.size() > 1 ? " and " + Numbers.counted(outside.size() - 1, "other node") : "")
@@ -186,7 +177,7 @@ public final class RingReport implements ReportObserver {
     }
 
     private String way(LookedUp longest) {
-        boolean isLongest = longest.path().size() == lookups.lastKey();
+        boolean isLongest = longest.path().size() == statistics.examples().lastKey();
 
         return (isLongest ? "The longest lookup goes " : "One lookup goes ")
                 + route(longest).stream().map(this::nameWithId).collect(Collectors.joining(" → "))

@@ -23,10 +23,11 @@ class RingCheckTest {
 
     /** Whether one-ring, ordered-ring and successors-right hold for members that follow each other in this order. */
     private static List<Boolean> judge(int... cycle) {
+        RingView ring = new RingView();
         List<RingCheck> checks = Stream.of(
-                        new RingCheck(RingCheck::oneRing),
-                        new RingCheck(RingCheck::orderedRing),
-                        new RingCheck(RingCheck::successorsRight))
+                        new RingCheck(ring, RingCheck::oneRing),
+                        new RingCheck(ring, RingCheck::orderedRing),
+                        new RingCheck(ring, RingCheck::successorsRight))
                 .toList();
         for (int i = 0; i < cycle.length; i++) {
             Peer self = peer(cycle[i]);
@@ -38,7 +39,7 @@ class RingCheckTest {
                             0,
                             self.address(),
                             new Linked(self, Optional.of(before), ImmutableList.of(next)));
-            checks.forEach(check -> check.on(event));
+            ring.on(event);
         }
         return checks.stream().map(RingCheck::holds).toList();
     }
@@ -52,8 +53,9 @@ class RingCheckTest {
 
     @Test
     void namesTheNodeOfAMemberThatHasLostTheRing() {
-        RingCheck check = new RingCheck(RingCheck::oneRing);
-        check.on(new TraceEvent()
+        RingView ring = new RingView();
+        RingCheck check = new RingCheck(ring, RingCheck::oneRing);
+        ring.on(new TraceEvent()
                 .set(
                         TraceEvent.Kind.OBSERVATION,
                         0,
