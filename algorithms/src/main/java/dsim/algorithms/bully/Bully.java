@@ -85,7 +85,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
-                .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
+                .reportOfAggregates("unnoticed-crash", run -> new StuckElection(run, Config.class, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED)
                         .withAnswerTimeout(BullyElection.Timer.ANSWER_TIMEOUT))

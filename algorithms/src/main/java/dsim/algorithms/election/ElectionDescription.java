@@ -25,9 +25,9 @@ import java.util.function.Function;
 /** The parts that the descriptions of all elections share. */
 public final class ElectionDescription {
 
-    private static final Aggregate<Leadership> LEADERSHIP = new Aggregate<>(Leadership::new);
+    static final Aggregate<Leadership> LEADERSHIP = new Aggregate<>(Leadership::new);
 
-    private static final Aggregate<LeaderlessPeriods> PERIODS =
+    static final Aggregate<LeaderlessPeriods> PERIODS =
             new Aggregate<>(shared -> new LeaderlessPeriods(shared.of(LEADERSHIP)));
 
     private ElectionDescription() {}
@@ -78,7 +78,7 @@ public final class ElectionDescription {
                         (run, shared) -> ElectionChecks.hasLeader(shared.of(LEADERSHIP)),
                         Trait.GIVES_WAY)
                 .appearances(run -> new ElectionAppearances())
-                .report("elections", run -> new ElectionTable(counted, others))
+                .reportOfAggregates("elections", run -> new ElectionTable(run, counted, others))
                 .metric(
                         "election.messages",
                         Unit.COUNT,

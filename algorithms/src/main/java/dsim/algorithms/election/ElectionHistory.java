@@ -21,6 +21,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,10 +37,12 @@ import java.util.function.Function;
 public final class ElectionHistory implements TraceSink {
     private static final int STATEMENTS_MAX = 5;
 
-    private final Leadership leadership = new Leadership();
-    private final LeaderlessPeriods periods = new LeaderlessPeriods(leadership);
+    private static final Aggregate<ElectionHistory> OF_RUN = new Aggregate<>(ElectionHistory::new);
+
+    private final Leadership leadership;
+    private final LeaderlessPeriods periods;
     private final Occasions occasions = new Occasions();
-    private final ImmutableMap<Class<?>, String> counted;
+    private final Map<Class<?>, String> counted = new HashMap<>();
     private final List<ObservedElection> elections = new ArrayList<>();
     private final Map<Address, ProcessId> members = new LinkedHashMap<>();
     private final Set<String> hosts = new HashSet<>();
@@ -66,17 +69,20 @@ public final class ElectionHistory implements TraceSink {
     /** The closed form for an election: where it applies, such as {@code all n = 7 nodes alive: 2n}, and its value. */
     public record Prediction(String formula, ElectionCost cost) {}
 
-    ElectionHistory(ImmutableMap<Class<?>, String> counted) {
-        this.counted = counted;
+    private ElectionHistory(SharedAggregates run) {
+        leadership = run.of(ElectionDescription.LEADERSHIP);
+        periods = run.of(ElectionDescription.PERIODS);
     }
 
     /**
-     * The history of a run that has not started.
+     * The shared history of a run that has not started. A scenario can run only one election algorithm.
      *
      * @param counted the messages of an election, each with the word under which it is counted
      */
     public static ElectionHistory of(SharedAggregates run, ImmutableMap<Class<?>, String> counted) {
-        return run.of(new Aggregate<>(() -> new ElectionHistory(counted)));
+        ElectionHistory history = run.of(OF_RUN);
+        history.counted.putAll(counted);
+        return history;
     }
 
     public ImmutableList<ObservedElection> elections() {
@@ -107,8 +113,6 @@ public final class ElectionHistory implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        leadership.on(event);
-        periods.on(event);
         occasions.on(event);
         switch (event.kind()) {
             case DELIVER -> {

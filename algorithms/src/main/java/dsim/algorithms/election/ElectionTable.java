@@ -8,7 +8,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
-import dsim.actor.Address;
+import dsim.algorithm.SharedAggregates;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
@@ -52,15 +52,14 @@ final class ElectionTable implements ReportObserver {
      * @param counted the messages of an election, each with the word under which it is counted
      * @param others the messages that are not in the total, with their words
      */
-    ElectionTable(ImmutableMap<Class<?>, String> counted, ImmutableMap<Class<?>, String> others) {
+    ElectionTable(SharedAggregates run, ImmutableMap<Class<?>, String> counted, ImmutableMap<Class<?>, String> others) {
         this.others = others;
-        this.history = new ElectionHistory(counted);
+        this.history = ElectionHistory.of(run, counted);
         this.kinds = ImmutableSet.copyOf(counted.values());
     }
 
     @Override
     public void on(TraceEvent event) {
-        history.on(event);
         if (event.kind() == TraceEvent.Kind.SEND
                 && ElectionCost.ACK.equals(others.get(event.subject().getClass()))) {
             acks++;
@@ -68,11 +67,6 @@ final class ElectionTable implements ReportObserver {
         hasPrograms |= event.kind() == TraceEvent.Kind.SEND
                 && event.subject() instanceof Payload message
                 && verbs.kindOf(event, message.type()).isPresent();
-    }
-
-    @Override
-    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
-        history.onPartsOfFault(parts);
     }
 
     @Override

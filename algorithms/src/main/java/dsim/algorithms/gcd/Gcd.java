@@ -19,9 +19,9 @@ import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ProcessId;
-import dsim.algorithms.gcd.history.FailedGreetings;
 import dsim.algorithms.gcd.history.GcdTheory;
 import dsim.algorithms.gcd.history.Greetings;
+import dsim.algorithms.gcd.history.GroupHistory;
 import dsim.algorithms.gcd.live.GroupModel;
 import dsim.algorithms.gcd.live.LiveBully;
 import dsim.algorithms.gcd.live.LiveClient;
@@ -130,17 +130,17 @@ public final class Gcd implements AlgorithmProvider {
                         (group, context) -> new GcdClient(group.config(), context))
                 .summary("asks a GCD for the members and greets them all (lab 1 of CPSC 5520)")
                 .example("nodes: {gcd: {run: gcd}, client: {run: gcd-client}}")
-                .metric(
+                .metric(Greetings.OF_RUN.metric(
                         "greetings.failed",
                         MetricDefinition.Unit.COUNT,
                         "members that did not answer a client in time, by reason",
-                        FailedGreetings::new)
+                        Greetings::failed))
                 .check(
                         "members-greeted",
                         "each client has the GCD's list, and an answer or a failure for each member. The check is vacuous if no member has answered",
-                        run -> new Greetings(run.nodes()),
+                        (run, shared) -> shared.of(Greetings.OF_RUN).membersGreeted(),
                         Trait.GIVES_WAY)
-                .report("greetings", GreetingAnswer::new)
+                .reportOfAggregates("greetings", run -> new GreetingAnswer(run.of(Greetings.OF_RUN)))
                 .appearances(run -> new GreetingAppearances())
                 .transport(config -> GroupTransport.peer(config.format()))
                 .client()
@@ -176,7 +176,7 @@ public final class Gcd implements AlgorithmProvider {
                         : GroupTransport.peer(config.format()))
                 .deadlines(config ->
                         Deadlines.DEFAULT.withConnect(config.answerWithin()).withIdle(IDLE))
-                .report("group", run -> new GroupAnswer())
+                .report("group", run -> new GroupAnswer(new GroupHistory()))
                 .observedTheory(GcdTheory::of)
                 .narrator(GcdNarration::ofElections)
                 .appearances(run -> new GcdAppearances())

@@ -2,7 +2,6 @@ package dsim.algorithms.arbitrage.history;
 
 import dsim.actor.Address;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
-import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.FeedSilent;
@@ -17,13 +16,12 @@ import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** The conditions that a scenario can expect of arbitrage detectors. */
 public final class ArbitrageChecks {
@@ -72,39 +70,13 @@ public final class ArbitrageChecks {
                 .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
     }
 
-    public static final class OpportunityOpen implements Condition {
-        private final Map<Address, Integer> open = new LinkedHashMap<>();
-
-        @Override
-        public void on(TraceEvent event) {
-            if (event.kind() == TraceEvent.Kind.CRASH) {
-                open.remove(event.node());
-            } else if (event.subject() instanceof CycleFound) {
-                open.merge(event.node(), 1, Integer::sum);
-            } else if (event.subject() instanceof CycleEnded) {
-                open.computeIfPresent(event.node(), (node, count) -> count == 1 ? null : count - 1);
-            }
-        }
-
-        @Override
-        public Optional<Judged> judged() {
-            return Optional.of(new Judged(open.size(), "detector"));
-        }
-
-        @Override
-        public boolean holds() {
-            return !open.isEmpty();
-        }
-
-        @Override
-        public String explanation() {
-            return holds() ? node().host() + " knows a profitable cycle" : "no detector knows a profitable cycle";
-        }
-
-        @Override
-        public Address node() {
-            return open.keySet().stream().findFirst().orElse(TraceEvent.noNode());
-        }
+    public static Condition opportunityOpen(OpenCycles cycles) {
+        Function<OpenCycles, Optional<Address>> finder =
+                open -> open.detectors().stream().findFirst();
+        Function<OpenCycles, String> explanation =
+                open -> finder.apply(open).map(Address::host).orElse("no detector") + " knows a profitable cycle";
+        return Condition.reading(cycles, open -> !open.detectors().isEmpty(), explanation, finder)
+                .judging("detector", () -> cycles.detectors().size());
     }
 
     /** Every live detector receives quotes from its feed. */

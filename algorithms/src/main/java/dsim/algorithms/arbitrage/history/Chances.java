@@ -26,7 +26,7 @@ import java.util.Set;
 
 /**
  * One detector's chances to profit on a simulated exchange, as far as they are known during the run. The picture needs each outcome when
- * it happens, whereas {@code Delays} looks back at the end. So a cycle whose prices are still under way when the run ends gets no outcome
+ * it happens, whereas {@link Sightings} looks back at the end. So a cycle whose prices are still under way when the run ends gets no outcome
  * here.
  */
 public final class Chances {

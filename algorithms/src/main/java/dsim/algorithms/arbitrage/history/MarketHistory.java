@@ -29,7 +29,7 @@ public final class MarketHistory {
     public record Window(String route, long fromNanos, Optional<Long> toNanos) {}
 
     /** A cycle that paid after a row of the script. */
-    public record Find(Cycle cycle, int row) {}
+    record Find(Cycle cycle, int row) {}
 
     private final QuoteRules rules;
     private final Predicate<Pair> selection;
@@ -39,14 +39,14 @@ public final class MarketHistory {
     private final Map<Integer, Long> nanosOfRow = new HashMap<>();
     private final List<Find> finds = new ArrayList<>();
 
-    public MarketHistory(ArbitrageConfig detector) {
+    MarketHistory(ArbitrageConfig detector) {
         rules = detector.rules().onExchange();
         selection = detector.market().selection();
         board = new QuoteBoard(detector);
         book = new ExchangeBook(board);
     }
 
-    public void add(Prices prices, long nanos) {
+    void add(Prices prices, long nanos) {
         nanosOfRow.putIfAbsent(prices.row(), nanos); // a restarted exchange repeats its latest row
         for (Ticker ticker : Iterables.filter(prices.tickers(), each -> selection.test(each.pair()))) {
             historyOf(ticker.pair()).put(prices.row(), ticker);
@@ -58,11 +58,11 @@ public final class MarketHistory {
     }
 
     /** The cycles that the detector would have found on a line without delays and gaps. */
-    public List<Find> finds() {
+    List<Find> finds() {
         return finds;
     }
 
-    public Window windowOf(Find find) {
+    Window windowOf(Find find) {
         Cycle cycle = find.cycle();
         int from = find.row();
         for (int row = lastChange(cycle, from); pays(cycle, row); row = lastChange(cycle, row - 1)) {
@@ -115,7 +115,7 @@ public final class MarketHistory {
     }
 
     /** When the exchange published a row. */
-    public long nanosOf(int row) {
+    long nanosOf(int row) {
         return nanosOfRow.getOrDefault(row, 0L);
     }
 }

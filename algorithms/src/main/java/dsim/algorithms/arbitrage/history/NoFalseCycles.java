@@ -5,8 +5,10 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.arbitrage.protocol.ArbitrageConfig;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.QuotesReceived;
+import dsim.algorithms.arbitrage.protocol.Cycle;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
@@ -19,22 +21,23 @@ import java.util.Set;
 public final class NoFalseCycles implements Condition {
 
     private final Condition paying = ArbitrageChecks.cyclesPay();
-    private final FalseCycles refuted;
+    private final OpenCycles cycles;
     private final Set<Address> withoutQuotes;
     private final Set<Address> down = new HashSet<>();
+    private Optional<Cycle> refuted = Optional.empty();
     private long publications;
     private boolean hasStaleQuotes;
     private Address culprit = TraceEvent.noNode();
 
-    public NoFalseCycles(Deployment<ArbitrageConfig> run) {
-        refuted = new FalseCycles(run.groups());
+    public NoFalseCycles(Deployment<ArbitrageConfig> run, SharedAggregates shared) {
+        cycles = shared.of(OpenCycles.OF_RUN);
         withoutQuotes = new LinkedHashSet<>(run.nodes());
     }
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
         return ImmutableSet.<TraceEvent.Kind>builder()
-                .addAll(refuted.kinds())
+                .addAll(cycles.kinds())
                 .add(TraceEvent.Kind.START)
                 .build();
     }
@@ -44,7 +47,7 @@ public final class NoFalseCycles implements Condition {
         if (holds()) {
             noteQuotes(event);
             paying.on(event);
-            refuted.on(event);
+            refuted = cycles.firstFalse();
             culprit = holds() ? culprit : event.node();
         }
     }
@@ -65,13 +68,12 @@ public final class NoFalseCycles implements Condition {
 
     @Override
     public boolean holds() {
-        return paying.holds() && refuted.first().isEmpty();
+        return paying.holds() && refuted.isEmpty();
     }
 
     @Override
     public String explanation() {
-        return refuted.first()
-                .map(cycle -> culprit.host() + " has reported " + cycle.route()
+        return refuted.map(cycle -> culprit.host() + " has reported " + cycle.route()
                         + ", which pays only at an inverse price that the feed does not offer")
                 .orElseGet(() -> publications == 0 ? "no detector has received a usable quote" : paying.explanation());
     }

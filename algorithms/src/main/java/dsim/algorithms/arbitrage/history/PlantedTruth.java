@@ -138,7 +138,7 @@ public final class PlantedTruth implements TraceSink {
         return longest(delaysNanos);
     }
 
-    public static Measurement longest(LongSummaryStatistics delaysNanos) {
+    static Measurement longest(LongSummaryStatistics delaysNanos) {
         return delaysNanos.getCount() == 0
                 ? Measurement.NONE
                 : Measurement.of(
@@ -147,7 +147,7 @@ public final class PlantedTruth implements TraceSink {
                         ImmutableMap.of("mean", delaysNanos.getAverage() / NANOS, "max", delaysNanos.getMax() / NANOS));
     }
 
-    public static Measurement ratio(long part, long whole) {
+    static Measurement ratio(long part, long whole) {
         return whole == 0 ? Measurement.NONE : Measurement.of(whole, (double) part / whole);
     }
 }

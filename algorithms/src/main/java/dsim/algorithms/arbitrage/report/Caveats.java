@@ -4,10 +4,8 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
-import dsim.algorithm.Deployment.NodeGroup;
-import dsim.algorithms.arbitrage.history.FalseCycles;
 import dsim.algorithms.arbitrage.history.FoundCycles;
-import dsim.algorithms.arbitrage.protocol.ArbitrageConfig;
+import dsim.algorithms.arbitrage.history.OpenCycles;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.LimitReached;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.LongCyclesGivenUp;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.QuotesReceived;
@@ -26,20 +24,19 @@ import java.util.List;
 /** The part of the answer that says which cycles a reader should doubt, and which limits the search has reached. */
 final class Caveats implements TraceSink {
 
-    private final FalseCycles refuted;
+    private final OpenCycles cycles;
     private final int currenciesMax;
     private final Multiset<Address> beyondLimit = HashMultiset.create();
     private boolean isCycleLimitReached;
     private boolean isEffortLimitReached;
 
-    Caveats(List<NodeGroup<ArbitrageConfig>> groups) {
-        refuted = new FalseCycles(groups);
-        currenciesMax = groups.get(0).config().currenciesMax();
+    Caveats(OpenCycles cycles, int currenciesMax) {
+        this.cycles = cycles;
+        this.currenciesMax = currenciesMax;
     }
 
     @Override
     public void on(TraceEvent event) {
-        refuted.on(event);
         if (event.subject() instanceof LimitReached) {
             isCycleLimitReached = true;
         } else if (event.subject() instanceof LongCyclesGivenUp) {
@@ -112,8 +109,8 @@ final class Caveats implements TraceSink {
 
     /** The doubts that remain because a large table arrives in parts. */
     private String halfArrived(List<Cycle> ranked, boolean hasFullDatagram) {
-        if (refuted.first().isPresent()) {
-            return "The cycle " + refuted.first().get().route()
+        if (cycles.firstFalse().isPresent()) {
+            return "The cycle " + cycles.firstFalse().get().route()
                     + " was false, because it used an inverse price before the real"
                     + " price had arrived. For this feed, set inverse to never.";
         }

@@ -11,6 +11,8 @@ import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.arbitrage.exchange.Reception;
 import dsim.algorithms.arbitrage.history.FoundCycles;
 import dsim.algorithms.arbitrage.history.FoundCycles.Route;
+import dsim.algorithms.arbitrage.history.OpenCycles;
+import dsim.algorithms.arbitrage.history.Sightings;
 import dsim.algorithms.arbitrage.protocol.ArbitrageConfig;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.protocol.BellmanFordWork;
@@ -48,6 +50,7 @@ public final class CycleReport implements ReportObserver {
     private final Multiset<Address> tooOld = HashMultiset.create();
     private final ClockWarning clock = new ClockWarning();
     private final Caveats caveats;
+    private final Sightings sightings;
     private final Delays delays;
 
     /** The nearest miss and the reception describe the first detector. */
@@ -67,8 +70,9 @@ public final class CycleReport implements ReportObserver {
         this.config = groups.get(0).config();
         this.detectors =
                 groups.stream().flatMap(group -> group.nodes().stream()).collect(ImmutableList.toImmutableList());
-        this.caveats = new Caveats(groups);
-        this.delays = run.of(Delays.OF_RUN);
+        this.caveats = new Caveats(run.of(OpenCycles.OF_RUN), config.currenciesMax());
+        this.sightings = run.of(Sightings.OF_RUN);
+        this.delays = new Delays(sightings);
         this.firstDetector = detectors.stream().findFirst().orElse(TraceEvent.noNode());
         this.nearestMiss = new NearestMiss(config.chargedFee());
         this.reception = config.market().exchange().map(any -> new Reception(config.market(), firstDetector));
@@ -117,11 +121,11 @@ public final class CycleReport implements ReportObserver {
             Table trades = Trades.of("exchanges", "One opportunity, exchange by exchange", cycle);
             sections.add(
                     trades,
-                    delays.hasCycles()
+                    sightings.hasCycles()
                             ? Answer.of()
                             : Answer.of(gain(ranked) + Trades.onOffer(cycle))
                                     .showing(detectors.size() == 1 ? trades : Trades.of("exchanges", "", cycle)));
-        } else if (config.hasFee() && used.contains(firstDetector) && !delays.hasCycles()) {
+        } else if (config.hasFee() && used.contains(firstDetector) && !sightings.hasCycles()) {
             sections.addAll(nearestMiss.sections(delays.ofPrices().isEmpty()));
         }
         sections.addAll(marketSections());
@@ -161,7 +165,7 @@ public final class CycleReport implements ReportObserver {
 
     private String latePrices() {
         return delays.ofPrices()
-                .filter(any -> !delays.hasCycles())
+                .filter(any -> !sightings.hasCycles())
                 .map(late -> "Prices arrived " + late + " late. "
                         + (nearestMiss.isDueToFee()
                                 ? "To see what that costs, add --fee 0%."

@@ -12,7 +12,7 @@ import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.gcd.history.ListedMembers;
+import dsim.algorithms.gcd.history.GroupHistory;
 import dsim.algorithms.gcd.protocol.GcdBullyConfig;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdUnreachable;
@@ -49,11 +49,10 @@ public final class LiveBully implements AdvisingObserver {
     private final Address gcd;
     private final GcdBullyConfig config;
     private final boolean hasBirthday;
-    private final ListedMembers members = new ListedMembers();
     private final OrderConflicts conflicts = new OrderConflicts();
     private final UnknownAnswers unknownAnswers = new UnknownAnswers();
     private final SilentMembers silentMembers = new SilentMembers();
-    private final GroupAnswer group = new GroupAnswer();
+    private final GroupHistory group = new GroupHistory();
     private Optional<String> failure;
     private final Map<String, String> leaders = new LinkedHashMap<>();
 
@@ -160,7 +159,6 @@ public final class LiveBully implements AdvisingObserver {
 
     @Override
     public void on(TraceEvent event) {
-        members.on(event);
         conflicts.on(event);
         unknownAnswers.on(event);
         silentMembers.on(event);
@@ -201,7 +199,7 @@ public final class LiveBully implements AdvisingObserver {
 
     @Override
     public Optional<Peers> peers() {
-        return Optional.of(new Peers(members.addresses(), Optional.of(config.coordinatorWithin())));
+        return Optional.of(new Peers(group.listed().addresses(), Optional.of(config.coordinatorWithin())));
     }
 
     /** A member without a leader waits for an announcement, whereas nobody has to call a winner. */
@@ -246,7 +244,7 @@ public final class LiveBully implements AdvisingObserver {
                 ofMembers,
                 messages,
                 Answer.of(outcome()),
-                group.answer(),
+                new GroupAnswer(group).answer(),
                 Answer.of(failure.isEmpty() ? order() : "", cost));
     }
 

@@ -9,6 +9,7 @@ import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.history.GroupHistory;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
@@ -21,13 +22,13 @@ class GroupAnswerTest {
     private static final ProcessId HIGH = new ProcessId(365, 9_000_001);
     private static final ProcessId LOW = new ProcessId(1, 1_000_000);
 
-    private final GroupAnswer group = new GroupAnswer();
+    private final GroupHistory group = new GroupHistory();
 
     @Test
     void callsTheLeaderAGuessUntilItAnswers() {
         followHighAfterAnnouncementOf(Optional.empty());
 
-        String answer = String.join(" ", group.answer().sentences());
+        String answer = String.join(" ", new GroupAnswer(group).answer().sentences());
         assertTrue(answer.contains(LOW.toString()) && answer.contains("--order"), answer);
         assertFalse(answer.contains("wins"), answer);
 
