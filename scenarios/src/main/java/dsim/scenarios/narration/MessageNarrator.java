@@ -116,14 +116,15 @@ public final class MessageNarrator {
     }
 
     private void tell(TraceEvent event, String sentence) {
-        String content = Ascii.truncate(content(event), CONTENT_MAX, "…");
+        String fields = withoutBookkeeping(event.subject(), EventText.content(event));
+        String content = Ascii.truncate(fields, CONTENT_MAX, "…");
         output.accept(sentence + (content.isEmpty() ? "" : ": " + content), event.timeNanos());
     }
 
-    /** The fields of a message, without those that its type declares to be bookkeeping. */
-    private static String content(TraceEvent event) {
-        String content = EventText.content(event);
-        if (MessageTypes.contentOf(event.subject()) instanceof Bookkeeping message) {
+    /** Removes the bookkeeping from the comma-separated fields of a message. */
+    public static String withoutBookkeeping(Object subject, String fields) {
+        String content = fields;
+        if (MessageTypes.contentOf(subject) instanceof Bookkeeping message) {
             for (String field : message.bookkeepingFields()) {
                 content = content.replaceFirst("(^|, )" + Pattern.quote(field) + "=" + FIELD_VALUE, "");
             }

@@ -5,8 +5,8 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.io.BaseEncoding;
 import dsim.document.Numbers;
+import dsim.scenarios.narration.MessageNarrator;
 import dsim.scenarios.program.ProgramObservation;
-import dsim.trace.Bookkeeping;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import java.util.ArrayList;
@@ -35,9 +35,6 @@ final class MessageText {
 
     private static final Pattern COMMA_BEFORE_FIELD = Pattern.compile(", ?(\\w+=)");
 
-    /** A value that is a record or a word. */
-    private static final String FIELD_VALUE = "(\\[[^\\[\\]]*]|[^ \\[]*)(?= |$)";
-
     private final TrailRecorder recorder;
     private final UnaryOperator<String> readable;
     private final Map<Step, String> contents = new HashMap<>();
@@ -49,21 +46,15 @@ final class MessageText {
 
     /** The text of a step's subject. For a message, it includes the type. */
     String of(Step step) {
-        return contents.computeIfAbsent(step, this::read);
+        return contents.computeIfAbsent(step, any -> read(step, fields -> fields));
     }
 
     /** The text of a message without the fields that the narration and the player leave out too. */
     String withoutBookkeeping(Step message) {
-        String text = of(message);
-        if (MessageTypes.contentOf(message.subject()) instanceof Bookkeeping content) {
-            for (String name : content.bookkeepingFields()) {
-                text = text.replaceFirst(" " + Pattern.quote(name) + "=" + FIELD_VALUE, "");
-            }
-        }
-        return text;
+        return read(message, fields -> MessageNarrator.withoutBookkeeping(message.subject(), fields));
     }
 
-    private String read(Step step) {
+    private String read(Step step, UnaryOperator<String> selection) {
         if (step.subject() instanceof Payload payload) {
             return step.isFirstPart ? ofPart(payload) : ofProgram(payload);
         } else if (step.subject() instanceof ProgramObservation.Output output) {
@@ -75,7 +66,7 @@ final class MessageText {
         if (text.startsWith(name + "[") && text.endsWith("]")) {
             String fields = RECORD.matcher(text.substring(name.length() + 1, text.length() - 1))
                     .replaceAll("[");
-            return (step.type() + " " + withoutCommas(fields)).strip();
+            return (step.type() + " " + withoutCommas(selection.apply(fields))).strip();
         }
         return step.isMessage() && !Ascii.toLowerCase(text).startsWith(Ascii.toLowerCase(step.type()))
                 ? step.type() + " " + text
