@@ -1,11 +1,14 @@
 package dsim.reports.graphfile;
 
 import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Streams;
 import dsim.reports.table.Cells;
 import dsim.reports.table.TableRow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** One column of a table that may contain the nodes of a graph. */
 final class ColumnValues {
@@ -19,8 +22,8 @@ final class ColumnValues {
     /** A column with at most so many different values may contain labels or ratings. */
     static final int LABELS_MAX = 10;
 
-    /** Chance seldom moves a count by more than so many standard deviations. */
-    private static final double DEVIATIONS_MAX = 4;
+    /** Hubs make equal cells at least so many times more frequent than they are among the rolls of a die. */
+    private static final double HUBS_FACTOR = 1.5;
 
     final int index;
     final String name;
@@ -63,27 +66,35 @@ final class ColumnValues {
         return distinct() == cells.size();
     }
 
-    /** Whether the numbers repeat as often as the rolls of a die do. */
-    boolean isRandom() {
-        return isNumeric() && Math.abs(excessRepeats()) <= DEVIATIONS_MAX;
+    /** Whether the numbers never fall, like times or rounds. */
+    boolean isSorted() {
+        return isNumeric() && IntStream.range(1, cells.size()).allMatch(row -> numberIn(row - 1) <= numberIn(row));
     }
 
-    /** Whether some numbers are far more frequent than others. */
+    /** Whether some values are far more frequent than others. */
     boolean hasHubs() {
-        return isNumeric() && excessRepeats() > DEVIATIONS_MAX;
+        return equalPairs(values) > HUBS_FACTOR * pairsAmong(cells.size()) / distinct();
     }
 
-    /** By how many standard deviations the pairs of equal cells outnumber the pairs among random numbers of the same range. */
-    private double excessRepeats() {
-        double range = numbers[numbers.length - 1] - numbers[0] + 1;
-        double expected = pairsAmong(cells.size()) / range;
-        double observed = values.entrySet().stream()
+    /** The different rows of this column and another one, with their counts. */
+    Multiset<List<String>> beside(ColumnValues other) {
+        return Streams.zip(cells.stream(), other.cells.stream(), List::of)
+                .collect(ImmutableMultiset.toImmutableMultiset());
+    }
+
+    /** Whether each value always stands beside the same value of another column, like an id beside its name. */
+    boolean determines(ColumnValues other) {
+        return distinct() >= other.distinct() && beside(other).elementSet().size() == distinct();
+    }
+
+    /** The number of ways to choose two equal values. */
+    static double equalPairs(Multiset<?> values) {
+        return values.entrySet().stream()
                 .mapToDouble(value -> pairsAmong(value.getCount()))
                 .sum();
-        return (observed - expected) / Math.sqrt(expected);
     }
 
-    private static double pairsAmong(int count) {
+    static double pairsAmong(int count) {
         return count * (count - 1.0) / 2;
     }
 

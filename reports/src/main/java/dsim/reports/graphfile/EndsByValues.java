@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the ends of the edges in a table whose header does not name them. It takes the one pair of columns that clearly contains the same
- * nodes. A bipartite graph has no such pair, so it must be in the first columns that can contain nodes. Any other table is refused.
+ * nodes. Without such a pair, it takes the first columns, as in {@code u v weight}, but refuses the table if another pair looks more like
+ * edges.
  */
 final class EndsByValues {
     private static final int ROWS_MAX = 200_000;
@@ -29,8 +30,8 @@ final class EndsByValues {
     /** The columns that can contain nodes. */
     private final List<ColumnValues> candidates;
 
-    /** The pairs of candidates that share values, the likeliest first. */
-    private final List<ColumnPair> matches = new ArrayList<>();
+    /** The pairs of candidates, the likeliest first. Equally likely pairs stay in the order of the table. */
+    private final List<ColumnPair> pairs = new ArrayList<>();
 
     /** Examines the columns of a table from a first column on. The header may be the table's first row. */
     EndsByValues(DelimitedTable table, Optional<TableRow> header, int firstColumn) {
@@ -49,13 +50,13 @@ final class EndsByValues {
                 .toList();
         for (int left = 0; left < candidates.size(); left++) {
             for (ColumnValues right : candidates.subList(left + 1, candidates.size())) {
-                matches.add(new ColumnPair(candidates.get(left), right));
+                ColumnPair pair = new ColumnPair(candidates.get(left), right);
+                if (pairs.stream().filter(ColumnPair::isConvincing).noneMatch(pair::describes)) {
+                    pairs.add(pair);
+                }
             }
         }
-        matches.removeIf(pair -> !pair.sharesValues() || pair.isOneToOne());
-        matches.sort(Comparator.comparing(ColumnPair::isConvincing)
-                .thenComparingInt(pair -> pair.common)
-                .reversed());
+        pairs.sort(Comparator.comparingInt((ColumnPair pair) -> pair.evidence).reversed());
     }
 
     /** Whether a column only numbers the rows. In a tree, another column refers to these numbers. */
@@ -69,7 +70,7 @@ final class EndsByValues {
 
     /** Whether two columns clearly contain the same nodes, so that the table may be an edge list. */
     boolean showsGraph() {
-        return matches.stream().anyMatch(ColumnPair::isConvincing);
+        return pairs.stream().anyMatch(ColumnPair::isConvincing);
     }
 
     /**
@@ -92,96 +93,37 @@ final class EndsByValues {
             throw refusal(usual);
         }
         ColumnPair first = new ColumnPair(candidates.get(0), candidates.get(1));
-        List<ColumnPair> clear =
-                matches.stream().filter(pair -> isClear(pair, first)).toList();
-        if (clear.size() == 1) {
-            if (!clear.get(0).ends().equals(usual.ends())) {
-                notice.accept(taken(clear.get(0), ", because they contain the same nodes"));
-            } else if (laterColumns().anyMatch(column -> castsDoubtOn(usual, column))) {
-                notice.accept(taken(usual, ""));
+        ColumnPair best = pairs.get(0);
+        boolean isFirst = best.ends().equals(first.ends());
+        boolean isUsual = best.ends().equals(usual.ends());
+        boolean isClear = best.isConvincing() && pairs.stream().skip(1).allMatch(best::beats);
+        if (isClear && (isFirst || !first.isPlausible())) {
+            if (!isUsual) {
+                notice.accept(taken(best, ", because they contain the same nodes"));
             }
-            return clear.get(0).ends();
+            return best.ends();
         }
-        boolean skipsColumns = !first.ends().equals(usual.ends());
         // The skipped columns may be ids that look like times, or the centre of a star.
-        boolean maySkipNodes = skipsColumns && (usual.isConvincing() || first.hasKey());
-        boolean isPlausible = hasNoRival(first) || !skipsColumns && (isWeightedList(first) || isOnlyOrderedPair(first));
-        if (maySkipNodes || !isPlausible) {
+        boolean maySkipNodes = !isUsual && (usual.isConvincing() || first.hasKey());
+        boolean hasRival =
+                !isFirst || best.isConvincing() || laterColumns().anyMatch(column -> mayNameNodes(column, first));
+        if (hasRival || maySkipNodes || first.isOneToOne()) {
             throw refusal(first);
         }
-        if (skipsColumns || laterColumns().anyMatch(column -> column.distinct() > ColumnValues.LABELS_MAX)) {
+        if (!isUsual || laterColumns().anyMatch(column -> column.distinct() > ColumnValues.LABELS_MAX)) {
             notice.accept(taken(first, ""));
         }
         return first.ends();
-    }
-
-    /** Whether a later column may be a side of a bipartite graph, while the pair shares its numbers only by chance. */
-    private static boolean castsDoubtOn(ColumnPair pair, ColumnValues column) {
-        if (!column.isNumeric() || column.distinct() <= ColumnValues.LABELS_MAX) {
-            return false;
-        } else if (pair.hasLoops()) {
-            return column.hasHubs() || !pair.hasCounter(); // a growing graph lists its new nodes like a counter
-        }
-        return column.hasHubs() && !pair.hasHubs() && !pair.hasNames();
     }
 
     private Stream<ColumnValues> laterColumns() {
         return candidates.stream().skip(2);
     }
 
-    private Stream<ColumnPair> rivalsOf(ColumnPair pair) {
-        return matches.stream().filter(other -> !other.ends().equals(pair.ends()));
-    }
-
-    private boolean isClear(ColumnPair pair, ColumnPair first) {
-        boolean isFirst = pair.ends().equals(first.ends());
-        boolean fits = isFirst ? pair.coversSameRange() : pair.isConvincing();
-        boolean missesHubs = pair.isRandom()
-                && candidates.stream().anyMatch(column -> column.hasHubs() && column.distinct() > pair.fewestValues());
-        boolean mayBeSideAndWeight = first.hasSeparateSides()
-                && !pair.right.hasHubs()
-                && Stream.of(first.left, first.right).anyMatch(side -> side.hasHubs() && !pair.contains(side));
-        return fits
-                && !missesHubs
-                && !mayBeSideAndWeight
-                && rivalsOf(pair).allMatch(rival -> pair.beats(rival, isFirst));
-    }
-
-    /** Whether the table has the usual layout {@code u v weight}: the hubs are in the first two columns, and only random numbers follow. */
-    private boolean isWeightedList(ColumnPair first) {
-        return (first.sharesValues() || first.hasSeparateSides())
-                && first.hasHubs()
-                && !first.hasCounter()
-                && laterColumns().allMatch(ColumnValues::isRandom)
-                && rivalsOf(first).noneMatch(rival -> rival.avoidsLoopsUnlike(first));
-    }
-
-    /** The order of a key shows nothing, because the ids of the edges soon exceed all nodes. */
-    private boolean isOnlyOrderedPair(ColumnPair first) {
-        return first.sharesValues()
-                && !first.isOneToOne()
-                && !first.hasKey()
-                && first.isOrdered()
-                && rivalsOf(first).noneMatch(ColumnPair::isOrdered);
-    }
-
-    /** Whether no later column can compete with the first two candidates, which need not share any node. */
-    private boolean hasNoRival(ColumnPair first) {
-        return !first.isOneToOne()
-                && rivalsOf(first).allMatch(rival -> rival.isIncidentalTo(first))
-                && laterColumns().allMatch(column -> isUnlikeNodes(column, first));
-    }
-
-    private static boolean isUnlikeNodes(ColumnValues column, ColumnPair sides) {
-        boolean hasFewerValues = column.distinct() < sides.fewestValues();
-        if (hasFewerValues && column.distinct() <= ColumnValues.LABELS_MAX) {
-            return true;
-        } else if (!column.isNumeric()) {
-            return hasFewerValues && sides.hasNames() && !sides.hasKey();
-        }
-        boolean isId = column.isKey() && !sides.hasKey() && sides.fewestValues() > ColumnValues.LABELS_MAX;
-        boolean mayBeOtherSide = new ColumnPair(sides.right, column).hasSeparateSides();
-        return sides.hasNames() || sides.hasSeparateSides() || isId || hasFewerValues && !mayBeOtherSide;
+    /** Whether a column contains too many different names to be the labels of the edges between two sides. */
+    private static boolean mayNameNodes(ColumnValues column, ColumnPair sides) {
+        boolean mayBeLabels = column.distinct() <= ColumnValues.LABELS_MAX || sides.hasNames() && !sides.hasKey();
+        return !column.isNumeric() && !(mayBeLabels && column.distinct() < sides.fewestValues());
     }
 
     private String taken(ColumnPair pair, String reason) {
@@ -190,11 +132,9 @@ final class EndsByValues {
     }
 
     private AmbiguousEndsException refusal(ColumnPair first) {
-        Stream<ColumnPair> likely =
-                Stream.concat(matches.stream(), laterColumns().map(column -> new ColumnPair(first.right, column)));
         return new AmbiguousEndsException(
                 line,
-                Stream.concat(likely.limit(CHOICES_MAX), Stream.of(first))
+                Stream.concat(pairs.stream().limit(CHOICES_MAX), Stream.of(first))
                         .map(pair -> choice(pair.left) + "," + choice(pair.right))
                         .distinct()
                         .collect(toImmutableList()));

@@ -66,10 +66,34 @@ class FurtherColumnsLawTest {
         }
     }
 
+    /** Earlier releases read these lists too. */
+    @Test
+    void readsTheFirstColumnsBeforeNumbersThatLookLikeNodes() {
+        for (int seed = 1; seed <= 10; seed++) {
+            Random random = new Random(seed * 1_000_003L);
+            List<IntFunction<Integer>> numbers = List.of(row -> row + 1, row -> row / 20, row -> popular(400, random));
+            for (List<Edge> drawn : List.of(graph(random), bipartite(random), sidesFromOne(random))) {
+                List<Edge> edges = drawn.stream()
+                        .filter(edge -> edge.source() != edge.target())
+                        .distinct()
+                        .toList();
+                for (IntFunction<Integer> number : numbers) {
+                    String table = IntStream.range(0, edges.size())
+                            .mapToObj(row -> edges.get(row).source() + " "
+                                    + edges.get(row).target() + " " + number.apply(row))
+                            .collect(Collectors.joining("\n"));
+
+                    assertEquals(degreesOf(edges), degreesIn(read(table).tally()), "seed " + seed);
+                }
+            }
+        }
+    }
+
     @Test
     void refusesWeightsThatLookLikeTheSideAfterThem() {
         Random random = new Random(1);
         String table = sidesFromOne(random).stream()
+                .distinct()
                 .map(edge -> (1 + random.nextInt(100)) + " " + edge.source() + " " + edge.target())
                 .collect(Collectors.joining("\n"));
 
@@ -84,6 +108,8 @@ class FurtherColumnsLawTest {
             List<Edge> fromOne = sidesFromOne(random);
             List<Edge> apart = bipartite(random);
 
+            assertDoubtedOrRefused(fromOne.stream()
+                    .map(edge -> (1 + random.nextInt(100)) + " " + edge.source() + " " + edge.target()));
             assertDoubtedOrRefused(
                     fromOne.stream().map(edge -> popular(300, random) + " " + edge.target() + " " + edge.source()));
             assertDoubtedOrRefused(IntStream.range(0, apart.size())
