@@ -48,7 +48,8 @@ function findLesson(run, steps) {
 
 /** Whether a step shows why a node acts: it has a sketch, draws a path, is a stage, or concludes the stages before it. */
 function isExplained(run, steps, i) {
-  return Boolean(steps[i].sketch || pathDrawnBy(run, steps[i].number)) || leadsOn(steps, i) || i > 0 && leadsOn(steps, i - 1);
+  const followsSketch = steps[i - 1]?.sketch && steps[i - 1].at === steps[i].at;
+  return Boolean(steps[i].sketch || followsSketch || pathDrawnBy(run, steps[i].number)) || leadsOn(steps, i) || i > 0 && leadsOn(steps, i - 1);
 }
 
 /** How long Play dwells on a step: a look at the picture, and the time to read the caption. */

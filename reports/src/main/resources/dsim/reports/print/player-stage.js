@@ -12,7 +12,7 @@ function addMark(pen, look, x, y, size) {
 
 /** Draws moments of a run on a canvas, and finds what is drawn at a point. */
 function createStage(canvas) {
-  const FEW_FLIGHTS = 120, LABELLED_MAX = 10;
+  const FEW_FLIGHTS = 120, FEW_LINKS = 300, LABELLED_MAX = 10;
   const pen = canvas.getContext('2d');
   let run, moment, colour, geometry, radius, width, height, zoom;
 
@@ -55,7 +55,7 @@ function createStage(canvas) {
     stroke(colour.grid, 3);
     pen.beginPath();
     moment.links.forEach(([from, to]) => addLine(nodes[from].point, nodes[to].point));
-    stroke(zoom > 1 ? colour.faint : colour.grid, 1.5 / zoom); // a projector loses pale lines
+    stroke(zoom > 1 || moment.links.length <= FEW_LINKS ? colour.faint : colour.grid, 1.5 / zoom); // many dark links would hide the nodes
     pen.beginPath();
     for (const {parts: [senders, receivers]} of cuts.filter(cut => !cut.isPartition)) {
       senders.slice(0, 20).forEach(from => receivers.slice(0, 20).forEach(to => addLine(nodes[from].point, nodes[to].point)));

@@ -85,7 +85,7 @@ function pathDrawnBy(run, number) {
  * sketch concludes that sketch, and is not about the message that happens to arrive last.
  */
 function flightsOf(run, {at, event, number, sketch}, steps) {
-  const concludesSketch = steps.some(step => step.sketch && step.number === number - 1 && step.at === at);
+  const concludesSketch = steps.some(step => step.sketch && step.event < 0 && step.number === number - 1 && step.at === at);
   if (event < 0 || sketch || concludesSketch || run.isLocal(event) && pathDrawnBy(run, number)) return [];
   const isOutput = i => run.node[i] === run.node[event] && run.time[i] === run.time[event]
       && ['send', 'drop', 'observation', 'storage'].includes(run.kinds[run.kind[i]]);

@@ -15,7 +15,7 @@ final class Captions {
     private static final int LISTED_MAX = 100;
 
     /** The faults with their ends, the lasting changes of roles, and the failed checks. */
-    private final NavigableMap<Long, String> story;
+    final NavigableMap<Long, String> story;
 
     /** The story and the news of the algorithms. */
     final NavigableMap<Long, String> important;

@@ -29,11 +29,19 @@ final class Pace {
     /** A run that would take longer is played faster. */
     private static final double LENGTH_MILLIS_MAX = 170_000;
 
+    /** If a run with highlights would take longer than this, the player hurries through the rest. */
+    private static final double PATIENCE_MILLIS = 60_000;
+
+    private static final double HURRIED_MILLIS = 8000;
+
     private static final int PERIODS_MAX = 2000;
     private static final long USUAL_LATENCY_NANOS = 1_000_000;
 
     /** The time from the sending of a message to its arrival or loss. */
     record Flight(long fromNanos, long toNanos) {}
+
+    /** The time between two knots, and how long it takes on the screen without hurry. */
+    private record Stretch(long toNanos, double millis, boolean isHighlight) {}
 
     /** A time in which messages travel. */
     private static final class Period {
@@ -59,29 +67,46 @@ final class Pace {
      *
      * @param flights of the messages that a reader should be able to follow
      * @param captions the times of the captions that a reader should be able to read
+     * @param highlights the times around which a long run stays slow
      */
-    Pace(List<Flight> flights, Collection<Long> captions, long endNanos) {
+    Pace(List<Flight> flights, Collection<Long> captions, Collection<Long> highlights, long endNanos) {
         NavigableMap<Long, Period> periods = periods(flights);
         NavigableSet<Long> times = new TreeSet<>(captions);
         periods.values().forEach(period -> times.addAll(List.of(period.fromNanos, period.toNanos)));
         long end = Math.max(1, endNanos);
         times.add(end);
+        times.removeIf(time -> time <= 0 || time > end); // TeaVM's subSet would lose the end
+        List<Stretch> stretches = new ArrayList<>();
         long before = 0;
-        double millis = 0;
-        knots.put(before, millis);
-        for (long time : times.subSet(0L, false, end, true)) {
-            Map.Entry<Long, Period> period = periods.floorEntry(before);
-            boolean isBusy = period != null && before < period.getValue().toNanos;
-            millis += isBusy
-                    ? (time - before)
-                            * Objects.requireNonNull(period).getValue().millisPerNano()
-                    : idleMillis(time - before, captions.contains(before));
-            knots.put(time, millis);
+        for (long time : times) {
+            Map.Entry<Long, Period> latest = periods.floorEntry(before);
+            if (latest != null && before < latest.getValue().toNanos) {
+                Period busy = latest.getValue();
+                boolean isHighlight = highlights.stream().anyMatch(at -> busy.fromNanos <= at && at <= busy.toNanos);
+                stretches.add(new Stretch(time, (time - before) * busy.millisPerNano(), isHighlight));
+            } else {
+                stretches.add(new Stretch(
+                        time, idleMillis(time - before, captions.contains(before)), highlights.contains(before)));
+            }
             before = time;
         }
-        double factor = Math.min(1, LENGTH_MILLIS_MAX / millis);
-        for (Map.Entry<Long, Double> knot : knots.entrySet()) {
-            knot.setValue(factor * knot.getValue());
+        addKnots(stretches, !highlights.isEmpty());
+    }
+
+    private void addKnots(List<Stretch> stretches, boolean mayHurry) {
+        double total = stretches.stream().mapToDouble(Stretch::millis).sum();
+        double slow = stretches.stream()
+                .filter(Stretch::isHighlight)
+                .mapToDouble(Stretch::millis)
+                .sum();
+        double rest = total - slow;
+        double hurry = mayHurry && total > PATIENCE_MILLIS && rest > HURRIED_MILLIS ? HURRIED_MILLIS / rest : 1;
+        double factor = Math.min(1, LENGTH_MILLIS_MAX / (slow + hurry * rest));
+        double millis = 0;
+        knots.put(0L, millis);
+        for (Stretch stretch : stretches) {
+            millis += stretch.isHighlight() ? stretch.millis() : hurry * stretch.millis();
+            knots.put(stretch.toNanos(), factor * millis);
         }
     }
 

@@ -58,7 +58,17 @@ final class Scene {
         this.lines = recorded.appearances.links.lines(names, nodes.size(), layout);
         this.captions = new Captions(recorded, result, cuts);
         this.heartbeats = heartbeats();
-        this.pace = new Pace(flights(), captions.listed().keySet(), result.virtualNanos());
+        this.pace = new Pace(flights(), captions.listed().keySet(), highlights(), result.virtualNanos());
+    }
+
+    /** The times of the sketches, of the story and of a failure's trail. A run without sketches has no highlights. */
+    private Set<Long> highlights() {
+        Set<Long> times = new TreeSet<>(recorded.appearances.steps.timesOfSketches());
+        if (!times.isEmpty()) {
+            times.addAll(captions.story.keySet());
+            recorded.trail.forEach(row -> times.add(row.atNanos()));
+        }
+        return times;
     }
 
     /** The nodes in parts that share neither messages nor groups; in one part if there are many, or a node is alone. */

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.Sketch;
 import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
@@ -13,15 +14,18 @@ import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.Liveness;
 import dsim.document.Numbers;
+import dsim.document.Table;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Shows the links of each peer and the list of each seed. The story has the joins, the missed replies, the reports and the removals. */
 public final class GossipAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
@@ -31,6 +35,9 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
 
     /** The story follows only so many neighbours of a silent peer, and so many replies that each of them misses. */
     private static final int TOLD_MAX = 3;
+
+    /** The most peers that a sketch lists. */
+    static final int SKETCHED_MAX = 12;
 
     private static final ImmutableList<String> ORDINALS = ImmutableList.of("first", "second", "third");
 
@@ -135,10 +142,32 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         return node.unanswered.entrySet().stream()
                 .filter(silent -> silent.getValue() <= TOLD_MAX && follows(name, silent.getKey()))
                 .findFirst()
-                .map(silent -> peer.step(name + " misses the " + ORDINALS.get(silent.getValue() - 1) + " reply from "
-                                + silent.getKey() + " to its liveness requests")
+                .map(silent -> peer.stages(List.of(miss(name, node, silent.getKey(), silent.getValue())))
                         .news(missed(name, silent.getValue(), silent.getKey())))
                 .orElse(peer);
+    }
+
+    /** The step of a missed reply. Only the first neighbour of a silent peer shows its counts. */
+    private Appearance miss(String name, Node node, String silent, int replies) {
+        Appearance step = ofPeer(node)
+                .news(name + " misses the " + ORDINALS.get(replies - 1) + " reply from " + silent
+                        + " to its liveness requests");
+        if (!Objects.requireNonNull(witnesses.get(silent)).iterator().next().equals(name)) {
+            return step;
+        }
+        List<String> neighbours = Stream.concat(
+                        Stream.of(silent), node.peers.stream().map(Address::name))
+                .distinct()
+                .limit(SKETCHED_MAX)
+                .toList();
+        Table counts = Table.of("", "Neighbours of " + name, neighbours)
+                .words("", "neighbour", neighbour -> neighbour)
+                .words(
+                        "",
+                        "replies missed in a row",
+                        neighbour -> String.valueOf(node.unanswered.getOrDefault(neighbour, 0)))
+                .build();
+        return step.sketch(new Sketch.Rows(counts, ImmutableList.of(0)));
     }
 
     private static String missed(String name, int replies, String silent) {
@@ -147,11 +176,16 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
 
     /** Lets the story follow a neighbour of a silent peer if there is room, and returns whether it does. */
     private boolean follows(String neighbour, String silent) {
-        Set<String> followed = witnesses.computeIfAbsent(silent, first -> new HashSet<>());
+        Set<String> followed = witnesses.computeIfAbsent(silent, first -> new LinkedHashSet<>());
         if (followed.size() < TOLD_MAX) {
             followed.add(neighbour);
         }
         return followed.contains(neighbour);
+    }
+
+    /** The present look of a peer. */
+    Appearance of(Address peer) {
+        return ofPeer(Objects.requireNonNull(nodes.get(peer)));
     }
 
     /** A hub lists only its first links. The peers at the other ends list the rest. */

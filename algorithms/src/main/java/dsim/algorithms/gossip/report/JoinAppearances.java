@@ -10,9 +10,10 @@ import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** Adds the {@link JoinWorking} of one peer to {@link GossipAppearances}. */
+/** Adds the {@link JoinWorking} of one peer, and the {@link Spread} of its next message, to {@link GossipAppearances}. */
 public final class JoinAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     /** The number of the join to explain. Earlier peers have hardly any choice. */
@@ -24,6 +25,7 @@ public final class JoinAppearances implements Function<TraceEvent, Map<Address, 
     private final Map<Address, JoinWorking> candidates = new HashMap<>();
 
     private int joinsToSkip;
+    private Optional<Spread> spread = Optional.empty();
 
     public JoinAppearances(Deployment<LabPeer.Config> run) {
         this.overlay = new GossipAppearances(run);
@@ -36,6 +38,13 @@ public final class JoinAppearances implements Function<TraceEvent, Map<Address, 
     @Override
     public Map<Address, Appearance> apply(TraceEvent event) {
         Map<Address, Appearance> changed = overlay.apply(event);
+        Map<Address, Appearance> told = spread.map(message -> message.on(event)).orElse(ImmutableMap.of());
+        if (!told.isEmpty()) {
+            return ImmutableMap.<Address, Appearance>builder()
+                    .putAll(changed)
+                    .putAll(told)
+                    .buildKeepingLast();
+        }
         JoinWorking join = candidates.get(event.node());
         if (join == null) {
             return changed;
@@ -47,6 +56,7 @@ public final class JoinAppearances implements Function<TraceEvent, Map<Address, 
             candidates.remove(event.node());
             if (joinsToSkip-- <= 0 && join.hasChosen()) {
                 candidates.clear();
+                spread = Optional.of(new Spread(event.node(), overlay));
                 Appearance peer = Objects.requireNonNull(changed.get(event.node()));
                 return ImmutableMap.of(event.node(), peer.stages(join.stages(peer)));
             }

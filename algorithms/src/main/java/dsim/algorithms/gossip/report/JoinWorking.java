@@ -26,8 +26,6 @@ import java.util.stream.IntStream;
 /** Shows how one peer has chosen its neighbours: the seeds' lists, the peers by degree, and the result of the rule. */
 final class JoinWorking implements TraceSink {
 
-    private static final int ROWS_MAX = 12;
-
     private final String name;
     private final LabPeer.Config config;
 
@@ -84,7 +82,7 @@ final class JoinWorking implements TraceSink {
         List<Address> ranked = degrees.keySet().stream()
                 .sorted(Comparator.<Address>comparingInt(each -> -degrees.getOrDefault(each, 0))
                         .thenComparing(each -> !isChosen(each)))
-                .limit(ROWS_MAX)
+                .limit(GossipAppearances.SKETCHED_MAX)
                 .toList();
         Table choice = withDegrees(ranked)
                 .words("", "chosen", each -> isChosen(each) ? "yes" : "no")
@@ -110,7 +108,8 @@ final class JoinWorking implements TraceSink {
 
     private Table ofSeeds() {
         Table.Columns<Address> table = table(
-                "The seeds' lists", degrees.keySet().stream().limit(ROWS_MAX).toList());
+                "The seeds' lists",
+                degrees.keySet().stream().limit(GossipAppearances.SKETCHED_MAX).toList());
         lists.forEach((seed, list) -> table.words("", seed.name(), peer -> list.contains(peer) ? "listed" : "–"));
         return table.build();
     }

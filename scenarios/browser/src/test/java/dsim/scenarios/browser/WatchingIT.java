@@ -2,6 +2,7 @@ package dsim.scenarios.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,9 @@ class WatchingIT extends WithVisitor {
         watch("''");
         assertNotEquals(crashed, visitor.read("drawn()." + LEADER + ".name"));
         assertEquals(1, visitor.number("drawn().nodes.filter(node => node.outage).length"));
+        assertEquals(0, visitor.number("drawn().messages.filter(message => message.isLost).length"));
+        assertEquals("true", visitor.read("drawn().caption.includes(drawn()." + LEADER + ".name)"));
+        assertEquals("false", visitor.read("text('.caption').includes('lost')"));
         visitor.photograph("first-click");
         assertEquals("true", visitor.read(FITS));
     }
@@ -92,6 +96,24 @@ class WatchingIT extends WithVisitor {
 
         assertEquals(counts, watch("drawn().sketch?." + parts + ".length"));
         assertEquals("undefined", visitor.read("drawn().sketch"));
+    }
+
+    /** The fifth peer knows four others, its message reaches all ten peers, and the crashed peer misses three replies. */
+    @Test
+    void gossipShowsAJoinAMessageAndAReportWithinAMinute() throws IOException, InterruptedException {
+        open("run gossip-lab");
+        visitor.read("(window.dwelt = new Map(), window.tables = new Set())");
+
+        String captions = watch(
+                "drawn().step >= 0 && (tables.add(drawn().sketch?.table), dwelt.set(drawn().step, drawn().caption), drawn().caption)");
+
+        String rows = "[...tables].filter(Boolean).map(table => table.rows)";
+        assertEquals("4,4,4,10", visitor.read(rows + ".slice(0, 4).map(rows => rows.length)"));
+        assertEquals("peer3,1,peer3,2,peer3,3", visitor.read(rows + ".slice(4).map(rows => rows[0])"));
+        assertTrue(captions.contains("declares peer3"), captions);
+        double millis = visitor.number(
+                "[...dwelt.values()].reduce((sum, text) => sum + 1000 + 30 * text.length, drawn().length)");
+        assertTrue(millis < 60_000, millis + " ms");
     }
 
     /** However busy the machine is, a frame counts as at most 100 ms, which is 1.6 s at this speed. Reading this step takes longer. */

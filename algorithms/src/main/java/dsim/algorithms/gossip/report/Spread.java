@@ -1,0 +1,97 @@
+package dsim.algorithms.gossip.report;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multiset;
+import dsim.actor.Address;
+import dsim.algorithm.Appearance;
+import dsim.algorithm.Sketch;
+import dsim.algorithms.gossip.protocol.GossipCopy;
+import dsim.algorithms.gossip.protocol.GossipObservation.Originated;
+import dsim.document.Numbers;
+import dsim.document.Table;
+import dsim.trace.TraceEvent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Follows the next message of one peer, and sketches its way when no copy is under way any more. */
+final class Spread {
+
+    private final Address origin;
+    private final GossipAppearances overlay;
+
+    /** The peers that the message has reached, each with the sender of its first copy. */
+    private final Map<String, String> senders = new LinkedHashMap<>();
+
+    private final Multiset<String> duplicates = HashMultiset.create();
+    private boolean hasOriginated;
+    private Optional<Object> message = Optional.empty();
+    private int underWay;
+    private boolean isSketched;
+
+    /** When the latest peer got its first copy. It may still forward the message at that instant. */
+    private long forwardingNanos;
+
+    Spread(Address origin, GossipAppearances overlay) {
+        this.origin = origin;
+        this.overlay = overlay;
+    }
+
+    /** The origin's new look, if the event begins or ends the spreading. */
+    ImmutableMap<Address, Appearance> on(TraceEvent event) {
+        boolean isOrigin = event.node().equals(origin);
+        if (!hasOriginated && isOrigin && event.subject() instanceof Originated) {
+            hasOriginated = true;
+            return ImmutableMap.of(origin, overlay.of(origin).news(origin.host() + " spreads a new message"));
+        }
+        if (hasOriginated && !isSketched && event.subject() instanceof GossipCopy copy) {
+            if (message.isEmpty() && isOrigin) {
+                message = Optional.of(copy.original());
+            }
+            if (message.equals(Optional.of(copy.original()))) {
+                count(event);
+            }
+        }
+        if (isSketched || senders.isEmpty() || underWay > 0 || event.timeNanos() == forwardingNanos) {
+            return ImmutableMap.of();
+        }
+        isSketched = true;
+        return ImmutableMap.of(origin, overlay.of(origin).stages(List.of(sketch())));
+    }
+
+    private void count(TraceEvent copy) {
+        boolean isNew = copy.kind() == TraceEvent.Kind.SEND || copy.kind() == TraceEvent.Kind.DUPLICATE;
+        underWay += isNew ? 1 : -1;
+        if (copy.kind() == TraceEvent.Kind.DELIVER) {
+            String receiver = copy.node().host();
+            if (copy.node().equals(origin) || senders.containsKey(receiver)) {
+                duplicates.add(receiver);
+            } else {
+                senders.put(receiver, copy.peer().host());
+                forwardingNanos = copy.timeNanos();
+            }
+        }
+    }
+
+    private Appearance sketch() {
+        List<String> peers = Stream.concat(Stream.of(origin.host()), senders.keySet().stream())
+                .limit(GossipAppearances.SKETCHED_MAX)
+                .toList();
+        String title =
+                peers.size() > senders.size() ? "The way of the message" : "The first peers on the way of the message";
+        Table way = Table.of("", title, peers)
+                .words("", "peer", peer -> peer)
+                .words("", "first copy from", peer -> senders.getOrDefault(peer, "–"))
+                .words("", "duplicates", peer -> String.valueOf(duplicates.count(peer)))
+                .build();
+        return overlay.of(origin)
+                .news(origin.host() + "'s message has reached " + Numbers.counted(senders.size(), "peer")
+                        + ". Peers forward only the first copy, and have stopped "
+                        + Numbers.counted(duplicates.size(), "duplicate"))
+                .sketch(new Sketch.Rows(way, ImmutableList.of(0)));
+    }
+}
