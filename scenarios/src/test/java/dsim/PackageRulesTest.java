@@ -2,6 +2,8 @@ package dsim;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
@@ -12,6 +14,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.google.common.collect.ImmutableList;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
@@ -20,6 +23,12 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import dsim.actor.Actor;
+import dsim.algorithm.Appearance;
+import dsim.check.Condition;
+import dsim.check.Metric;
+import dsim.document.Section;
+import dsim.trace.TraceEvent;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -110,6 +119,44 @@ class PackageRulesTest {
             .notDependOnEachOther()
             .ignoreDependency(alwaysTrue(), resideInAnyPackage(SHARED_GROUND.toArray(String[]::new)))
             .because("each is read, tested and removed alone");
+
+    /** The packages of a lab that show a run. */
+    private static final DescribedPredicate<JavaClass> PRESENTATION = resideInAnyPackage(
+                    "dsim.algorithms.*.report",
+                    "dsim.algorithms.*.live",
+                    "dsim.algorithms.*.study",
+                    "dsim.reports.chart..")
+            .or(assignableTo(Section.class))
+            .or(equivalentTo(Appearance.class));
+
+    /** An algorithm can be read without the code that watches it. */
+    @ArchTest
+    static final ArchRule PROTOCOLS_DO_NOT_WATCH = noClasses()
+            .that()
+            .resideInAnyPackage("dsim.algorithms.*.protocol", "dsim.algorithms.*.wire")
+            .or(resideInAPackage("dsim.algorithms..").and(assignableTo(Actor.class)))
+            .should()
+            .dependOnClassesThat(PRESENTATION
+                    .or(resideInAnyPackage("dsim.algorithms.*.history", "dsim.check.."))
+                    .or(equivalentTo(TraceEvent.class)));
+
+    /** A history contains facts, and leaves their display to the reports. */
+    @ArchTest
+    static final ArchRule HISTORIES_DO_NOT_PRESENT = noClasses()
+            .that()
+            .resideInAPackage("dsim.algorithms.*.history")
+            .should()
+            .dependOnClassesThat(PRESENTATION);
+
+    /** Reports share their facts with the checks and metrics. */
+    @ArchTest
+    static final ArchRule REPORTS_KEEP_NO_HISTORY = noClasses()
+            .that()
+            .resideInAPackage("dsim.algorithms.*.report")
+            .should()
+            .beAssignableTo(Metric.class)
+            .orShould()
+            .beAssignableTo(Condition.class);
 
     /** The formats of earlier releases are known in one place. */
     @ArchTest
