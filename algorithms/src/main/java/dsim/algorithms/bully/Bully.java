@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
+import dsim.algorithms.election.BullyReasons;
+import dsim.algorithms.election.ElectionAppearances;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
@@ -87,6 +89,8 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
                 .reportOfAggregates("unnoticed-crash", run -> new StuckElection(run, Config.class, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
+                .appearances(run -> new BullyReasons(
+                        new ElectionAppearances(), BullyMessage.COUNTED, BullyElection.Timer.COORDINATOR_TIMEOUT))
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED)
                         .withAnswerTimeout(BullyElection.Timer.ANSWER_TIMEOUT))
                 .build());

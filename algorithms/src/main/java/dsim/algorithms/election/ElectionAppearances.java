@@ -55,6 +55,18 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         return !nodes.containsKey(id);
     }
 
+    /** The addresses of all known members, including the members of other programs. */
+    Map<ProcessId, Address> addresses() {
+        Map<ProcessId, Address> all = new HashMap<>(listeners);
+        all.putAll(nodes);
+        return all;
+    }
+
+    /** The status of the node with an id; empty for a member of another program. */
+    Optional<MemberStatus> status(ProcessId id) {
+        return Optional.ofNullable(nodes.get(id)).map(leadership::status);
+    }
+
     /** The name of the node with an id; the id itself for a member of another program. */
     public String nameOf(ProcessId id) {
         return Optional.ofNullable(nodes.getOrDefault(id, listeners.get(id)))
@@ -123,7 +135,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
     }
 
     /** The label begins with the member's id, unless the node's name already shows the id. */
-    private Appearance of(MemberStatus member) {
+    Appearance of(MemberStatus member) {
         String id = member.self().toString();
         boolean isInName = member.node().host().replaceFirst("^\\D+", "").equals(id);
         Appearance look = state(

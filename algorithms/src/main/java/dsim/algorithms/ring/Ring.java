@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
-import dsim.algorithms.election.ElectionAppearances;
 import dsim.algorithms.election.ElectionDescription;
 import dsim.algorithms.election.ElectionNarration;
 import dsim.algorithms.election.ElectionOptions;
@@ -75,7 +74,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
                 .reportOfAggregates("unnoticed-crash", run -> new StuckElection(run, Config.class, Config::probeEvery))
                 .observedTheory(RingTheory::of)
-                .appearances(ElectionAppearances::onRing)
+                .appearances(RingReasons::new)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))
                 .build());
     }

@@ -39,6 +39,7 @@ function countRepetitions(run, steps) {
  * the point of its lesson, so no repetition comes before the first sketch.
  */
 function findLesson(run, steps) {
+  if (steps.length <= LESSON_STEPS) return [...steps.keys()];
   const counts = countRepetitions(run, steps), point = steps.findIndex(step => step.sketch);
   const positions = [...steps.keys()].filter(i => i >= point || !counts[i]);
   const shown = new Set([...positions].sort((a, b) => counts[a] - counts[b]).filter((i, rank) => rank < LESSON_STEPS || !counts[i]));

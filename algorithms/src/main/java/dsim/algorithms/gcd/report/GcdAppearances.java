@@ -3,9 +3,11 @@ package dsim.algorithms.gcd.report;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
+import dsim.algorithms.election.BullyReasons;
 import dsim.algorithms.election.ElectionAppearances;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.gcd.protocol.GcdBully;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
 import java.util.LinkedHashMap;
@@ -17,19 +19,21 @@ import java.util.function.Function;
 public final class GcdAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private final ElectionAppearances election = new ElectionAppearances();
+    private final BullyReasons reasons =
+            new BullyReasons(election, GroupMessage.COUNTED, GcdBully.Timer.COORDINATOR_TIMEOUT);
 
     /** The latest delivery, if it delivered an announcement. */
     private Optional<TraceEvent> announcement = Optional.empty();
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        Map<Address, Appearance> changed = new LinkedHashMap<>(reasons.apply(event));
         if (event.kind() == TraceEvent.Kind.DELIVER) {
             announcement = Optional.of(event)
                     .filter(each -> each.subject() instanceof GroupMessage.Coordinator)
                     .map(TraceEvent::copy);
             return names(event);
         }
-        Map<Address, Appearance> changed = new LinkedHashMap<>(election.apply(event));
         if (event.subject()
                 instanceof AcceptedLeader accepted) { // in some dialects, an announcement does not name its sender
             announcement

@@ -30,9 +30,14 @@ class StepsIT extends WithVisitor {
                 .toList();
 
         assertEquals(18, narration.size()); // the start, two laps of eight messages, and the new coordinator
-        assertEquals(narration, captions(Keys.RIGHT, 18));
+        List<String> steps = captions(Keys.RIGHT, 20); // two sketches give the reasons
+        assertEquals(
+                narration,
+                steps.stream()
+                        .filter(step -> !step.matches("(p5 gives way|p8 wins).*"))
+                        .toList());
         visitor.click("Next ›");
-        assertEquals(Lists.reverse(narration), captions(Keys.LEFT, 18));
+        assertEquals(Lists.reverse(steps), captions(Keys.LEFT, 20));
         visitor.click("Back");
         visitor.sees("drawn().nanos === 0");
     }
@@ -220,7 +225,7 @@ class StepsIT extends WithVisitor {
     void aCorrectRunHasNothingRed(String command) throws IOException, InterruptedException {
         visitor.open(command);
 
-        for (int step = 0; step < 18; step++) {
+        for (int step = 0; step < 20; step++) {
             visitor.press(Keys.RIGHT);
             assertEquals(0, visitor.number("drawn().nodes.filter(node => node.look.isWrong).length"));
         }
