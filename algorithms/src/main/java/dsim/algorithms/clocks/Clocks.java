@@ -12,6 +12,7 @@ import static dsim.fault.FaultKind.REORDER;
 import static dsim.fault.FaultKind.SLOW;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
@@ -21,10 +22,10 @@ import dsim.algorithm.Tolerance;
 import dsim.algorithm.advice.ServerLog;
 import dsim.algorithms.clocks.history.ClockAgreement;
 import dsim.algorithms.clocks.history.ClockChecks;
+import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.CristianTheory;
 import dsim.algorithms.clocks.history.EstimateErrors;
 import dsim.algorithms.clocks.history.Masters;
-import dsim.algorithms.clocks.history.TrueClocks;
 import dsim.algorithms.clocks.live.LiveClock;
 import dsim.algorithms.clocks.live.LiveMaster;
 import dsim.algorithms.clocks.protocol.BerkeleyMessage;
@@ -57,7 +58,7 @@ public final class Clocks implements AlgorithmProvider {
 
     private static final int CLOCK_PORT = 8011;
     private static final int MASTER_PORT = 8080;
-    private static final Aggregate<TrueClocks> CLOCKS = new Aggregate<>(TrueClocks::new);
+
     private static final Aggregate<EstimateErrors> ERRORS = new Aggregate<>(() -> new EstimateErrors(0));
 
     @Override
@@ -129,7 +130,7 @@ public final class Clocks implements AlgorithmProvider {
                 .tolerates((config, nodes) -> Tolerance.ALL.forCheck("clock.skew", DUPLICATE))
                 .with(Clocks::measured)
                 .with(algorithm -> estimated(algorithm, BerkeleyNode.Config::maxDrift))
-                .report("outliers", run -> new Outliers(run.config().gamma()))
+                .reportOfAggregates("outliers", Outliers::new)
                 .role("master", "the node that polls the others", Masters::new)
                 .check("one-master", "one live node polls the others. The check is never vacuous", run -> new Masters())
                 .narrator(ClockNarration.SENTENCES)
@@ -193,21 +194,21 @@ public final class Clocks implements AlgorithmProvider {
 
     private static <C extends Record, M, T> void measured(Algorithm.Builder<C, M, T> algorithm) {
         algorithm
-                .metric(CLOCKS.metric(
+                .metric(ClockHistory.SHARED.metric(
                         "clock.offset",
                         MILLISECONDS,
                         "true offset of each clock at the end; the value is the largest, without its sign",
-                        TrueClocks::offsets))
-                .reportOfAggregates("clock-answer", run -> new ClockAnswer(run.of(CLOCKS), run))
+                        history -> history.clocks().offsets()))
+                .reportOfAggregates("clock-answer", ClockAnswer::new)
                 .appearances(ClockAppearances::new)
-                .metric(CLOCKS.metric(
+                .metric(ClockHistory.SHARED.metric(
                         "clock.skew",
                         MILLISECONDS,
                         "largest difference between two clocks after their first corrections; restarted clocks count"
                                 + " from their next correction",
-                        TrueClocks::skew))
-                .report("convergence", run -> new ConvergenceChart())
-                .report("clocks", run -> new ClockChart());
+                        history -> history.clocks().skew()))
+                .reportOfAggregates("convergence", ConvergenceChart::new)
+                .reportOfAggregates("clocks", ClockChart::new);
     }
 
     private static <C extends Record, M, T> void agreeing(Algorithm.Builder<C, M, T> algorithm) {
@@ -215,7 +216,7 @@ public final class Clocks implements AlgorithmProvider {
                 "clocks-agree",
                 "all running clocks have been corrected, and differ by at most 1 s more than their claimed bounds."
                         + " The check is vacuous with a single clock",
-                run -> new ClockAgreement(run.nodes()),
+                (run, shared) -> new ClockAgreement(shared.of(ClockHistory.SHARED), run.nodes()),
                 Trait.GIVES_WAY);
     }
 
@@ -234,13 +235,16 @@ public final class Clocks implements AlgorithmProvider {
                         "within-bound",
                         "no estimate of another clock has a larger error than its bound."
                                 + " The check is vacuous if no estimate was made, or if a running clock was never corrected",
-                        run -> new EstimateErrors(maxDrift.applyAsDouble(run.config()), run.nodes()),
+                        (run, shared) -> new EstimateErrors(
+                                maxDrift.applyAsDouble(run.config()),
+                                shared.of(ClockHistory.SHARED).uncorrected(),
+                                ImmutableSet.copyOf(run.nodes())),
                         Trait.INVARIANT)
-                .metric(CLOCKS.metric(
+                .metric(ClockHistory.SHARED.metric(
                         "clock.bound",
                         MILLISECONDS,
                         "error bound of each clock, as claimed by its node; the value is the largest",
-                        TrueClocks::bounds))
+                        history -> history.clocks().bounds()))
                 .metric(ERRORS.metric(
                         "clock.error",
                         MILLISECONDS,

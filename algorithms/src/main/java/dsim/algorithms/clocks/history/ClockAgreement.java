@@ -3,17 +3,16 @@ package dsim.algorithms.clocks.history;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
-import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
+import dsim.algorithms.clocks.history.TrueClocks.Reading;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** The condition {@code clocks-agree}: all running clocks have been corrected, and show the same time, within their claimed bounds and one second. */
 public final class ClockAgreement implements Condition {
@@ -21,41 +20,19 @@ public final class ClockAgreement implements Condition {
     /** The lab's Berkeley protocol claims no bound, and one of its dialects sends whole seconds. */
     public static final long TOLERANCE_NANOS = 1_000_000_000;
 
-    private record Clock(Address node, long offsetNanos, long boundNanos) {
-        long earliestNanos() {
-            return offsetNanos - boundNanos;
-        }
-
-        long latestNanos() {
-            return offsetNanos + boundNanos;
-        }
-    }
-
-    private final UncorrectedClocks uncorrected;
-    private final Map<Address, Clock> clocks = new LinkedHashMap<>();
-
-    private Optional<TraceEvent> lastCorrection = Optional.empty();
+    private final ClockHistory history;
+    private final ImmutableSet<Address> nodes;
+    private final Map<Address, Reading> clocks;
 
     /** Creates the condition for the nodes that have to correct their clocks. Their server or master is compared too. */
-    public ClockAgreement(List<Address> nodes) {
-        this.uncorrected = new UncorrectedClocks(nodes);
+    public ClockAgreement(ClockHistory history, List<Address> nodes) {
+        this.history = history;
+        this.nodes = ImmutableSet.copyOf(nodes);
+        this.clocks = history.clocks().running();
     }
 
     @Override
-    public void on(TraceEvent event) {
-        uncorrected.on(event);
-        if (event.subject() instanceof ClockRead read) {
-            TrueClocks.Reading reading = TrueClocks.reading(event, read);
-            clocks.put(
-                    event.node(),
-                    new Clock(
-                            event.node(), reading.offsetNanos(), reading.hasBound() ? (long) reading.boundNanos() : 0));
-        } else if (event.subject() instanceof Corrected) {
-            lastCorrection = Optional.of(event.copy());
-        } else if (event.kind() == TraceEvent.Kind.CRASH) {
-            clocks.remove(event.node());
-        }
-    }
+    public void on(TraceEvent event) {}
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
@@ -63,20 +40,25 @@ public final class ClockAgreement implements Condition {
     }
 
     private Optional<String> defect() {
-        return uncorrected.inWords().or(this::gap);
+        return history.uncorrected().inWords(nodes).or(this::gap);
     }
 
     private Optional<String> gap() {
         if (clocks.isEmpty()) {
             return Optional.empty();
         }
-        Clock ahead = Collections.max(clocks.values(), Comparator.comparingLong(Clock::earliestNanos));
-        Clock behind = Collections.min(clocks.values(), Comparator.comparingLong(Clock::latestNanos));
-        return ahead.earliestNanos() - behind.latestNanos() <= TOLERANCE_NANOS
-                ? Optional.empty()
-                : Optional.of("the clock of " + ahead.node.host() + " is "
-                        + ClockText.span(ahead.offsetNanos - behind.offsetNanos) + " ahead of the clock of "
-                        + behind.node.host());
+        Map.Entry<Address, Reading> ahead = Collections.max(clocks.entrySet(), by(Reading::earliestNanos));
+        Map.Entry<Address, Reading> behind = Collections.min(clocks.entrySet(), by(Reading::latestNanos));
+        if (ahead.getValue().earliestNanos() - behind.getValue().latestNanos() <= TOLERANCE_NANOS) {
+            return Optional.empty();
+        }
+        long apartNanos = ahead.getValue().offsetNanos() - behind.getValue().offsetNanos();
+        return Optional.of("the clock of " + ahead.getKey().host() + " is " + ClockText.span(apartNanos)
+                + " ahead of the clock of " + behind.getKey().host());
+    }
+
+    private static Comparator<Map.Entry<Address, Reading>> by(ToLongFunction<Reading> nanos) {
+        return Comparator.comparingLong(clock -> nanos.applyAsLong(clock.getValue()));
     }
 
     @Override
@@ -97,9 +79,9 @@ public final class ClockAgreement implements Condition {
 
     @Override
     public ImmutableList<TraceEvent> facts() {
-        return uncorrected
-                .firstObstacle()
-                .or(() -> lastCorrection)
+        return history.uncorrected()
+                .firstObstacle(nodes)
+                .or(history.clocks()::lastCorrection)
                 .map(ImmutableList::of)
                 .orElse(ImmutableList.of());
     }

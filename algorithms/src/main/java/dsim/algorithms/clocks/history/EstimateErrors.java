@@ -2,6 +2,7 @@ package dsim.algorithms.clocks.history;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.protocol.ClockObservation.BecameMaster;
 import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
@@ -20,11 +21,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Compares each estimate of a server's clock with what that clock truly showed: {@code within-bound} and {@code clock.error}. A
@@ -40,7 +41,7 @@ public final class EstimateErrors implements Condition {
     private record Attempt(Estimated estimate, long errorNanos) {}
 
     private final double maxDrift;
-    private final UncorrectedClocks uncorrected;
+    private final Supplier<ImmutableList<Address>> uncorrected;
     private final Map<String, Map<Instant, Long>> answeredAtNanos = new HashMap<>();
     private Optional<String> outside = Optional.empty();
     private Address node = TraceEvent.noNode();
@@ -60,18 +61,18 @@ public final class EstimateErrors implements Condition {
      * @param maxDriftPpm the largest drift that the clients allow for
      */
     public EstimateErrors(double maxDriftPpm) {
-        this(maxDriftPpm, ImmutableList.of());
+        this(maxDriftPpm, new UncorrectedClocks(), ImmutableSet.of());
     }
 
     /** Creates a condition that is vacuous while one of the given nodes runs with a clock that it has never corrected. */
-    public EstimateErrors(double maxDriftPpm, List<Address> nodes) {
-        this.uncorrected = new UncorrectedClocks(nodes);
+    public EstimateErrors(double maxDriftPpm, UncorrectedClocks clocks, Set<Address> nodes) {
+        this.uncorrected = () -> clocks.among(nodes);
         this.maxDrift = maxDriftPpm / 1e6;
     }
 
     @Override
     public void on(TraceEvent event) {
-        uncorrected.on(event);
+
         if (event.subject() instanceof ClockRead read) {
             Map<Instant, Long> answers =
                     answeredAtNanos.computeIfAbsent(event.node().host(), first -> new LinkedHashMap<>());
@@ -106,19 +107,14 @@ public final class EstimateErrors implements Condition {
 
     /** A client keeps the attempt with the shortest round trip, a master the latest answer. */
     private void offer(Address estimator, Attempt attempt) {
-        candidates
-                .computeIfAbsent(estimator, first -> new HashMap<>())
-                .merge(
-                        attempt.estimate().server(),
-                        attempt,
-                        (kept, later) -> masters.contains(estimator)
-                                        || later.estimate()
-                                                        .roundTrip()
-                                                        .compareTo(
-                                                                kept.estimate().roundTrip())
-                                                < 0
-                                ? later
-                                : kept);
+        Map<Address, Attempt> byClock = candidates.computeIfAbsent(estimator, first -> new HashMap<>());
+        Estimated estimate = attempt.estimate();
+        Attempt kept = byClock.get(estimate.server());
+        if (kept == null
+                || masters.contains(estimator)
+                || estimate.roundTrip().compareTo(kept.estimate().roundTrip()) < 0) {
+            byClock.put(estimate.server(), attempt);
+        }
     }
 
     private void compare(TraceEvent event, Estimated estimated, long underWayNanos) {
@@ -144,7 +140,7 @@ public final class EstimateErrors implements Condition {
 
     @Override
     public Optional<Judged> judged() {
-        return Optional.of(new Judged(estimates, "estimate", uncorrected.nodes()));
+        return Optional.of(new Judged(estimates, "estimate", uncorrected.get()));
     }
 
     @Override

@@ -7,20 +7,22 @@ import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /** How far each clock is ahead of true time, as an observer sees it who knows the true time. */
-public final class TrueClocks implements TraceSink {
+public final class TrueClocks {
 
     /** The order of nodes in the scenario. */
     public static final Comparator<Address> SCENARIO_ORDER =
@@ -46,10 +48,26 @@ public final class TrueClocks implements TraceSink {
         public boolean hasBound() {
             return !Double.isNaN(boundNanos);
         }
+
+        long earliestNanos() {
+            return hasBound() ? offsetNanos - (long) boundNanos : offsetNanos;
+        }
+
+        long latestNanos() {
+            return hasBound() ? offsetNanos + (long) boundNanos : offsetNanos;
+        }
     }
 
+    private final Map<Address, Reading> first = new HashMap<>();
+    private final Map<Address, Reading> running = new LinkedHashMap<>();
+
+    /** The last readings that count for the metrics. */
     private final Map<Address, Reading> latest = new TreeMap<>(SCENARIO_ORDER);
-    private final Set<Address> corrected = new HashSet<>();
+
+    private final Map<Address, Duration> firstCorrections = new HashMap<>();
+    private final Set<Address> correctedAgain = new HashSet<>();
+    private Optional<TraceEvent> lastCorrection = Optional.empty();
+    private boolean hasRestart;
 
     /** The hosts of the clocks that others follow. */
     private final Set<String> references = new HashSet<>();
@@ -62,10 +80,12 @@ public final class TrueClocks implements TraceSink {
 
     private long skewNanosMax;
 
-    @Override
-    public void on(TraceEvent event) {
+    void on(TraceEvent event) {
         if (event.subject() instanceof ClockRead read) {
             Reading reading = reading(event, read);
+            hasRestart |= first.containsKey(event.node()) && !running.containsKey(event.node());
+            first.putIfAbsent(event.node(), reading);
+            running.put(event.node(), reading);
             read.claim().ifPresent(claim -> references.add(claim.other().host()));
             if (reading.isTrueTimeKnown() && !restarted.contains(event.node())) {
                 forget(event.node());
@@ -73,20 +93,60 @@ public final class TrueClocks implements TraceSink {
                 offsets.merge(reading.offsetNanos(), 1, Integer::sum);
                 skewNanosMax = Math.max(skewNanosMax, skewNanos());
             }
-        } else if (event.subject() instanceof Corrected) {
+        } else if (event.subject() instanceof Corrected corrected) {
             restarted.remove(event.node());
-            skewNanosMax = corrected.add(event.node()) ? 0 : skewNanosMax;
+            lastCorrection = Optional.of(event.copy());
+            if (firstCorrections.putIfAbsent(event.node(), corrected.by()) == null) {
+                skewNanosMax = 0;
+            } else {
+                correctedAgain.add(event.node());
+            }
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
+            running.remove(event.node());
             forget(event.node());
-            if (corrected.contains(event.node())) {
+            if (firstCorrections.containsKey(event.node())) {
                 restarted.add(event.node());
             }
         }
     }
 
-    /** The last reading of each running clock. */
-    public Map<Address, Reading> latest() {
-        return Collections.unmodifiableMap(latest);
+    /** The first reading of each clock. */
+    public Map<Address, Reading> first() {
+        return Collections.unmodifiableMap(first);
+    }
+
+    /** The last reading of each running clock, in the order in which they started. */
+    public Map<Address, Reading> running() {
+        return Collections.unmodifiableMap(running);
+    }
+
+    public Map<Address, Duration> firstCorrections() {
+        return Collections.unmodifiableMap(firstCorrections);
+    }
+
+    public boolean isCorrectedAgain(Address node) {
+        return correctedAgain.contains(node);
+    }
+
+    /** Whether the latest event is the first correction of its node's clock. */
+    public boolean isFirstCorrection(TraceEvent event) {
+        return event.subject() instanceof Corrected && !isCorrectedAgain(event.node());
+    }
+
+    Optional<TraceEvent> lastCorrection() {
+        return lastCorrection;
+    }
+
+    /** Whether {@link #skew} covers all running clocks. It leaves out live clocks, and a restarted clock until its next correction. */
+    public boolean isSkewComplete() {
+        return !hasRestart && running.size() == latest.size();
+    }
+
+    /** How far a running clock was ahead at its last reading. Empty in a live run. */
+    public Optional<Long> offsetNanos(Address node) {
+        return Optional.ofNullable(running.get(node))
+                .filter(Reading::isTrueTimeKnown)
+                .map(Reading::offsetNanos);
     }
 
     private void forget(Address node) {
@@ -121,7 +181,8 @@ public final class TrueClocks implements TraceSink {
     public Measurement bounds() {
         return byNode(Reading::boundNanos)
                 .without(Iterables.filter(
-                        latest.keySet(), node -> !corrected.contains(node) && !references.contains(node.host())));
+                        latest.keySet(),
+                        node -> !firstCorrections.containsKey(node) && !references.contains(node.host())));
     }
 
     private Measurement byNode(ToDoubleFunction<Reading> nanos) {
@@ -140,8 +201,8 @@ public final class TrueClocks implements TraceSink {
     }
 
     /**
-     * {@code clock.skew}: the largest difference between two clocks since the last one was corrected for the first time; beside it
-     * that at the end.
+     * {@code clock.skew}: the largest difference between two clocks since the last one was corrected for the first time, and the
+     * difference at the end.
      */
     public Measurement skew() {
         return latest.size() < 2

@@ -1,6 +1,7 @@
 package dsim.algorithms.clocks.history;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.algorithms.clocks.protocol.ClockObservation.Estimated;
@@ -8,8 +9,6 @@ import dsim.algorithms.clocks.protocol.ClockObservation.MasterDisconnected;
 import dsim.algorithms.clocks.protocol.ClockObservation.NoEstimate;
 import dsim.document.WordList;
 import dsim.trace.TraceEvent;
-import dsim.trace.TraceSink;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +16,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Tracks the running nodes that should correct their clocks, but have never done so. */
-public final class UncorrectedClocks implements TraceSink {
+/** Tracks the running nodes that have never corrected their clocks. A caller asks about the nodes that should have done so. */
+public final class UncorrectedClocks {
     private static final int NAMES_MAX = 4;
 
-    private final Set<Address> neverCorrected;
+    private final Set<Address> corrected = new HashSet<>();
 
     /** Why a node is still waiting, as a clause, and the event that shows it. */
     private record Obstacle(String reason, TraceEvent event) {}
 
     private final Map<Address, Obstacle> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
 
-    public UncorrectedClocks(Collection<Address> nodes) {
-        this.neverCorrected = new HashSet<>(nodes);
-    }
-
-    @Override
-    public void on(TraceEvent event) {
+    void on(TraceEvent event) {
         Address node = event.node();
-        if (!neverCorrected.contains(node)) {
+        if (corrected.contains(node)) {
             return;
         }
         if (event.kind() == TraceEvent.Kind.START) {
@@ -43,7 +37,7 @@ public final class UncorrectedClocks implements TraceSink {
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             waiting.remove(node);
         } else if (event.subject() instanceof Corrected) {
-            neverCorrected.remove(node);
+            corrected.add(node);
             waiting.remove(node);
         } else if (event.subject() instanceof Estimated) {
             note(event, "the run ends before the last exchange of the round");
@@ -59,23 +53,27 @@ public final class UncorrectedClocks implements TraceSink {
     }
 
     /** The event that shows why the first clock is not corrected. */
-    Optional<TraceEvent> firstObstacle() {
-        return waiting.values().stream().findFirst().map(Obstacle::event);
+    Optional<TraceEvent> firstObstacle(Set<Address> nodes) {
+        return Maps.filterKeys(waiting, nodes::contains).values().stream()
+                .findFirst()
+                .map(Obstacle::event);
     }
 
-    public ImmutableList<Address> nodes() {
-        return ImmutableList.copyOf(waiting.keySet());
+    public ImmutableList<Address> among(Set<Address> nodes) {
+        return waiting.keySet().stream().filter(nodes::contains).collect(ImmutableList.toImmutableList());
     }
 
     /** Names the clocks in a clause, with their reason if they share one. Empty if all running clocks have been corrected. */
-    public Optional<String> inWords() {
-        List<String> names = waiting.keySet().stream().map(Address::host).toList();
+    public Optional<String> inWords(Set<Address> nodes) {
+        List<String> names = among(nodes).stream().map(Address::host).toList();
         if (names.isEmpty()) {
             return Optional.empty();
         }
         String subject = WordList.of(names, NAMES_MAX + 1) + (names.size() == 1 ? " is" : " are");
-        List<String> reasons =
-                waiting.values().stream().map(Obstacle::reason).distinct().toList();
+        List<String> reasons = Maps.filterKeys(waiting, nodes::contains).values().stream()
+                .map(Obstacle::reason)
+                .distinct()
+                .toList();
         return Optional.of(subject + " never corrected" + (reasons.size() == 1 ? ": " + reasons.get(0) : ""));
     }
 }

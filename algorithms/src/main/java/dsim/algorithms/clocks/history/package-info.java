@@ -1,7 +1,7 @@
 /**
  * The facts about the clocks of a run, and the checks and metrics that read them.
  *
- * <p>Start at {@code TrueClocks}, which compares the clocks with the true time.
+ * <p>Start at {@code ClockHistory}.
  *
  * <p>Internal: may change in any release.
  */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithms.clocks.history.CourseRounds;
 import dsim.algorithms.clocks.protocol.ClockObservation;
 import dsim.algorithms.clocks.protocol.CourseMaster;
 import dsim.algorithms.clocks.report.BerkeleyWorking;
@@ -29,7 +30,7 @@ public final class LiveMaster implements AdvisingObserver {
     private final Map<Address, Offsets> slaves = new LinkedHashMap<>();
     private Duration allCorrections = Duration.ZERO;
     private final CourseMaster.Config config;
-    private final BerkeleyWorking round = new BerkeleyWorking();
+    private final BerkeleyWorking round = new BerkeleyWorking(new CourseRounds());
 
     public LiveMaster(CourseMaster.Config config) {
         this.config = config;
@@ -45,7 +46,7 @@ public final class LiveMaster implements AdvisingObserver {
 
     @Override
     public void on(TraceEvent event) {
-        round.on(event);
+        round.rounds().follow(event);
         if (event.subject() instanceof ClockObservation.Corrected corrected) {
             allCorrections = allCorrections.plus(corrected.by());
         } else if (event.subject() instanceof ClockObservation.OffsetSeen seen
@@ -82,7 +83,7 @@ public final class LiveMaster implements AdvisingObserver {
                 table,
                 working,
                 Answer.of(
-                                round.averageInWords(),
+                                round.averageInWords().orElse(""),
                                 "The master would set its own clock " + LiveClock.shift(allCorrections)
                                         + "; the machine's clock is unchanged.")
                         .showing(shown));

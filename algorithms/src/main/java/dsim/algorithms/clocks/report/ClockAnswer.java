@@ -2,20 +2,20 @@ package dsim.algorithms.clocks.report;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.clocks.history.ClockAgreement;
+import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.ClockText;
+import dsim.algorithms.clocks.history.Estimates.Exchange;
+import dsim.algorithms.clocks.history.Round.Difference;
 import dsim.algorithms.clocks.history.TrueClocks;
 import dsim.algorithms.clocks.history.TrueClocks.Reading;
-import dsim.algorithms.clocks.history.UncorrectedClocks;
 import dsim.algorithms.clocks.protocol.Adjustment;
 import dsim.algorithms.clocks.protocol.BerkeleyNode;
-import dsim.algorithms.clocks.protocol.ClockObservation;
-import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
-import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.algorithms.clocks.protocol.CourseMaster;
 import dsim.algorithms.clocks.protocol.CourseSlave;
 import dsim.algorithms.clocks.protocol.CristianClient;
@@ -26,14 +26,14 @@ import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -44,31 +44,25 @@ public final class ClockAnswer implements ReportObserver {
     private static final int CLIENTS_NAMED = 2;
     private static final int NOTICEABLE_MILLIS = 200;
 
+    private final ClockHistory history;
     private final TrueClocks clocks;
-    private final Map<Address, Reading> first = new HashMap<>();
-
-    /** The last reading of each running clock. Unlike the metrics, this includes a clock that was not corrected after its restart. */
-    private final Map<Address, Reading> last = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
-
-    private final Map<Address, Duration> firstCorrections = new HashMap<>();
+    private final Map<Address, Reading> first;
+    private final Map<Address, Reading> last;
+    private final BerkeleyWorking round;
     private final ImmutableSet<Address> clients;
+
+    /** The nodes that have to correct their clocks. */
+    private final ImmutableSet<Address> correcting;
+
     private final ImmutableSet<Address> fixed;
-    private final UncorrectedClocks uncorrected;
-    private final CristianWorking estimates = new CristianWorking();
-    private final BerkeleyWorking round = new BerkeleyWorking();
     private final boolean hasHandshakes;
-    private boolean hasMaster;
-    private boolean hasFault;
 
-    /** When each client has made its last estimate. */
-    private final Map<Address, Long> lastEstimateNanos = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
-
-    /** The largest skew leaves out a restarted clock until its next correction, so it then says too little. */
-    private boolean hasRestart;
-
-    /** Observes a run, whose events the clocks receive themselves. */
-    public ClockAnswer(TrueClocks clocks, SharedAggregates run) {
-        this.clocks = clocks;
+    public ClockAnswer(SharedAggregates run) {
+        this.history = run.of(ClockHistory.SHARED);
+        this.clocks = history.clocks();
+        this.first = clocks.first();
+        this.last = clocks.running();
+        this.round = new BerkeleyWorking(history.courseRounds());
         this.fixed = Stream.<Deployment.NodeGroup<?>>concat(
                         run.groups(CourseMaster.Config.class).stream()
                                 .filter(group -> group.config().adjust() == Adjustment.NONE),
@@ -79,8 +73,8 @@ public final class ClockAnswer implements ReportObserver {
         this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
                 .anyMatch(group -> group.config().waitsForConnection());
         this.clients = nodes(run, List.of(CristianClient.Config.class));
-        this.uncorrected = new UncorrectedClocks(
-                nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class)));
+        this.correcting =
+                nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class));
     }
 
     private static ImmutableSet<Address> nodes(SharedAggregates run, List<Class<? extends Record>> configs) {
@@ -91,29 +85,7 @@ public final class ClockAnswer implements ReportObserver {
     }
 
     @Override
-    public void on(TraceEvent event) {
-        uncorrected.on(event);
-        round.on(event);
-        if (clients.contains(event.node())) {
-            estimates.on(event);
-            if (event.subject() instanceof ClockObservation.Estimated) {
-                lastEstimateNanos.put(event.node(), event.timeNanos());
-            }
-        }
-        hasFault |= event.kind() == TraceEvent.Kind.FAULT || event.kind() == TraceEvent.Kind.CRASH;
-        if (event.subject() instanceof ClockRead read) {
-            Reading reading = TrueClocks.reading(event, read);
-            hasRestart |= first.containsKey(event.node()) && !last.containsKey(event.node());
-            first.putIfAbsent(event.node(), reading);
-            last.put(event.node(), reading);
-        } else if (event.kind() == TraceEvent.Kind.CRASH) {
-            last.remove(event.node());
-        } else if (event.subject() instanceof Corrected corrected) {
-            firstCorrections.putIfAbsent(event.node(), corrected.by());
-        } else if (event.subject() instanceof ClockObservation.BecameMaster) {
-            hasMaster = true;
-        }
-    }
+    public void on(TraceEvent event) {}
 
     @Override
     public ImmutableList<Section> sections() {
@@ -122,7 +94,10 @@ public final class ClockAnswer implements ReportObserver {
             return ImmutableList.of();
         }
         Table errors = table();
-        Table working = round.hasRound() ? withErrors(round.columnsWithMoves(fixed)) : withErrors(estimates.columns());
+        Map<Address, Exchange> used = Maps.filterKeys(history.estimates().firstUsed(), clients::contains);
+        Table working = round.hasRound()
+                ? withErrors(round.columnsWithMoves(fixed), Difference::clock)
+                : withErrors(ClockTables.estimates(used), Map.Entry::getKey);
         boolean showsErrors = isTrueTimeKnown()
                 && !round.hasRound()
                 && working.rows().size() + errors.rows().size() <= ClockTables.CLOCKS_MAX;
@@ -141,18 +116,20 @@ public final class ClockAnswer implements ReportObserver {
 
     private Answer sentences(boolean showsErrors) {
         String conclusion = isTrueTimeKnown() ? conclusion() : "";
-        boolean isSkewTold =
-                !conclusion.isEmpty() && (round.hasRound() || hasMaster || clients.size() <= CLIENTS_NAMED);
+        boolean isSkewTold = !conclusion.isEmpty()
+                && (round.hasRound() || history.hasElectedMaster() || clients.size() <= CLIENTS_NAMED);
         return Answer.in(List.of(
                 Emphasis.CONCLUSION.of(conclusion),
-                Emphasis.PROBLEM.of(
-                        uncorrected.inWords().map(clause -> clause + ".").orElse("")),
+                Emphasis.PROBLEM.of(history.uncorrected()
+                        .inWords(correcting)
+                        .map(clause -> clause + ".")
+                        .orElse("")),
                 Answer.of(
-                        round.averageInWords(),
-                        round.attendanceInWords(),
+                        round.averageInWords().orElse(""),
+                        round.attendanceInWords().orElse(""),
                         isTrueTimeKnown() ? setBack() : "",
-                        hasFault ? estimatesInWords() : "",
-                        isTrueTimeKnown() && estimates.hasLaterCorrections()
+                        history.hasFault() ? estimatesInWords() : "",
+                        isTrueTimeKnown() && clients.stream().anyMatch(clocks::isCorrectedAgain)
                                 ? "T belongs to a clock's first correction, and the final error to its last."
                                 : ""),
                 isSkewTold ? Emphasis.DETAIL.of(skewInWords()) : Answer.of(skewInWords()),
@@ -164,7 +141,7 @@ public final class ClockAnswer implements ReportObserver {
         LongSummaryStatistics offsets = offsetsAtEnd().summaryStatistics();
         long spread = offsets.getMax() - offsets.getMin();
         String clocksLeft = last.size() < first.size() ? "running clocks" : "clocks";
-        if ((round.hasRound() || hasMaster) && last.size() > 1) {
+        if ((round.hasRound() || history.hasElectedMaster()) && last.size() > 1) {
             return "At the end, the " + last.size() + " " + clocksLeft
                     + (spread > ClockAgreement.TOLERANCE_NANOS
                             ? " do not agree: they are " + ClockText.span(spread) + " apart."
@@ -172,7 +149,7 @@ public final class ClockAnswer implements ReportObserver {
                                     + ", and are on average "
                                     + error(Math.round(offsets.getAverage() / 1e6) * 1_000_000) + ".");
         }
-        List<String> ofClients = last.entrySet().stream()
+        List<String> ofClients = inScenarioOrder().stream()
                 .filter(clock -> clients.contains(clock.getKey()))
                 .map(clock -> clock.getKey().host() + " is off by "
                         + ClockText.signed(clock.getValue().offsetNanos()))
@@ -192,7 +169,10 @@ public final class ClockAnswer implements ReportObserver {
                 .average()
                 .orElseThrow();
         long lostMillis = Math.round((atFirst - offsetsAtEnd().average().orElseThrow()) / 1e6);
-        return round.hasRound() && !hasMaster && last.size() == first.size() && lostMillis > NOTICEABLE_MILLIS
+        return round.hasRound()
+                        && !history.hasElectedMaster()
+                        && last.size() == first.size()
+                        && lostMillis > NOTICEABLE_MILLIS
                 ? "The average has fallen back by " + Numbers.seconds(lostMillis / 1e3)
                         + " since the start; this protocol ignores how long a message travels."
                 : "";
@@ -200,6 +180,8 @@ public final class ClockAnswer implements ReportObserver {
 
     /** Lets the reader see whether the last exchanges of a few clients came before or after a fault. */
     private String estimatesInWords() {
+        Map<Address, Long> lastEstimateNanos =
+                Maps.filterKeys(history.estimates().latestNanos(), clients::contains);
         if (lastEstimateNanos.isEmpty() || clients.size() > CLIENTS_NAMED) {
             return "";
         }
@@ -220,7 +202,7 @@ public final class ClockAnswer implements ReportObserver {
         return first.values().stream().allMatch(Reading::isTrueTimeKnown);
     }
 
-    private <V> Table withErrors(Table.Columns<Map.Entry<Address, V>> working) {
+    private <R> Table withErrors(Table.Columns<R> working, Function<R, Address> clock) {
         if (!isTrueTimeKnown()) {
             return working.build();
         }
@@ -229,7 +211,7 @@ public final class ClockAnswer implements ReportObserver {
         return working.numbers(
                         "",
                         "final error",
-                        row -> errors.getOrDefault(row.getKey().host(), "–"))
+                        row -> errors.getOrDefault(clock.apply(row).host(), "–"))
                 .build();
     }
 
@@ -239,10 +221,9 @@ public final class ClockAnswer implements ReportObserver {
         }
         long[] offsets = offsetsAtEnd().toArray();
         String atEnd = ClockText.span(Longs.max(offsets) - Longs.min(offsets));
-        if (firstCorrections.isEmpty()
-                || hasRestart
-                || !uncorrected.nodes().isEmpty()
-                || last.size() > clocks.latest().size()) {
+        if (clocks.firstCorrections().isEmpty()
+                || !clocks.isSkewComplete()
+                || !history.uncorrected().among(correcting).isEmpty()) {
             return "At the end, the clocks are " + atEnd + " apart.";
         }
         double skewMillis = clocks.skew().value().orElseThrow();
@@ -257,7 +238,7 @@ public final class ClockAnswer implements ReportObserver {
         if (hasHandshakes && hasBounds()) {
             return "The textbook's bound is RTT/2; a claimed bound adds the time for connecting.";
         }
-        return hasMaster && hasBounds()
+        return history.hasElectedMaster() && hasBounds()
                 ? "The master moves the clocks to an average, not to the true time. So a bound limits only the distance from the master's clock."
                 : "";
     }
@@ -267,7 +248,7 @@ public final class ClockAnswer implements ReportObserver {
     }
 
     private Table table() {
-        return Table.of("", "Errors against the true time", last.entrySet())
+        return Table.of("", "Errors against the true time", inScenarioOrder())
                 .words("", "clock", clock -> clock.getKey().host())
                 .numbers(
                         "",
@@ -277,7 +258,7 @@ public final class ClockAnswer implements ReportObserver {
                 .numbers(
                         "",
                         "first correction",
-                        clock -> Optional.ofNullable(firstCorrections.get(clock.getKey()))
+                        clock -> Optional.ofNullable(clocks.firstCorrections().get(clock.getKey()))
                                 .map(by -> ClockText.signed(by.toNanos())))
                 .numbers(
                         "",
@@ -294,5 +275,11 @@ public final class ClockAnswer implements ReportObserver {
 
     private LongStream offsetsAtEnd() {
         return last.values().stream().mapToLong(Reading::offsetNanos);
+    }
+
+    private List<Map.Entry<Address, Reading>> inScenarioOrder() {
+        return last.entrySet().stream()
+                .sorted(Comparator.comparing(Map.Entry::getKey, TrueClocks.SCENARIO_ORDER))
+                .toList();
     }
 }

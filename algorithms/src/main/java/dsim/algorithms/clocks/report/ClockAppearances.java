@@ -4,17 +4,15 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
+import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.ClockText;
-import dsim.algorithms.clocks.history.SlaveNames;
 import dsim.algorithms.clocks.history.TrueClocks;
-import dsim.algorithms.clocks.history.TrueClocks.Reading;
 import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
 import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.algorithms.clocks.protocol.ClockObservation.Estimated;
 import dsim.algorithms.clocks.protocol.ClockObservation.OffsetSeen;
 import dsim.algorithms.clocks.protocol.CourseMaster;
 import dsim.trace.TraceEvent;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,8 +28,8 @@ public final class ClockAppearances implements Function<TraceEvent, Map<Address,
 
     private final Set<Address> nodes;
     private final boolean isCourseMaster;
-    private final SlaveNames names = new SlaveNames();
-    private final Map<Address, Long> offsets = new LinkedHashMap<>();
+    private final ClockHistory history = new ClockHistory();
+    private final TrueClocks clocks = history.clocks();
 
     /** The error that fills a node: it grows with the largest one so far, in steps. */
     private long fullNanos = MILLI;
@@ -43,31 +41,25 @@ public final class ClockAppearances implements Function<TraceEvent, Map<Address,
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
-        names.on(event);
+        history.on(event);
         Address node = event.node();
-        if (event.kind() == TraceEvent.Kind.CRASH) {
-            offsets.remove(node);
-        } else if (event.subject() instanceof ClockRead read) {
-            Reading reading = TrueClocks.reading(event, read);
-            if (reading.isTrueTimeKnown()) {
-                return show(node, reading.offsetNanos());
-            }
+        Optional<Long> offset = clocks.offsetNanos(node);
+        if (event.subject() instanceof ClockRead && offset.isPresent()) {
+            return show(node, offset.get());
         } else if (event.subject() instanceof Corrected corrected
                 && nodes.contains(node)
                 && Math.abs(corrected.by().toNanos()) >= MICRO) {
             String by = ClockText.roundedWithSign(corrected.by().toNanos());
-            Long offset = offsets.get(node);
-            Appearance now = offset == null ? Appearance.of("correction " + by) : of(offset);
+            Appearance now = offset.map(this::of).orElse(Appearance.of("correction " + by));
             String news = node.host() + " corrects its clock by " + by;
             return ImmutableMap.of(
                     node, now.news(news).caption(news + (isCourseMaster ? ", the average difference" : "")));
-        } else if (event.subject() instanceof OffsetSeen seen && nodes.contains(node) && offsets.containsKey(node)) {
-            String caption = node.host() + " sees that " + names.of(seen.node()).name() + " is "
+        } else if (event.subject() instanceof OffsetSeen seen && nodes.contains(node) && offset.isPresent()) {
+            Address slave = history.courseRounds().names().of(seen.node());
+            String caption = node.host() + " sees that " + slave.name() + " is "
                     + ClockText.ahead(seen.offset().toNanos());
             return ImmutableMap.of(node, lookOf(node).caption(caption));
-        } else if (event.subject() instanceof Estimated estimate
-                && nodes.contains(node)
-                && !offsets.containsKey(node)) {
+        } else if (event.subject() instanceof Estimated estimate && nodes.contains(node) && offset.isEmpty()) {
             return ImmutableMap.of(
                     node,
                     Appearance.of(ClockText.roundedWithSign(-estimate.offset().toNanos()) + " ± "
@@ -77,22 +69,20 @@ public final class ClockAppearances implements Function<TraceEvent, Map<Address,
         return ImmutableMap.of();
     }
 
-    /** The time on a node's clock, judging by its latest reading. It is empty in a live run. */
-    Optional<Instant> clockOf(Address node, long timeNanos) {
-        return Optional.ofNullable(offsets.get(node)).map(offset -> TraceEvent.EPOCH.plusNanos(timeNanos + offset));
+    ClockHistory history() {
+        return history;
     }
 
     Appearance lookOf(Address node) {
-        Long offset = offsets.get(node);
-        return offset == null ? Appearance.of("") : of(offset);
+        return clocks.offsetNanos(node).map(this::of).orElse(Appearance.of(""));
     }
 
     private ImmutableMap<Address, Appearance> show(Address node, long offset) {
-        offsets.put(node, offset);
+
         Map<Address, Appearance> changed = new LinkedHashMap<>();
         if (Math.abs(offset) > fullNanos) {
             fullNanos = Math.abs(offset) + Math.abs(offset) / 4;
-            offsets.forEach((each, error) -> changed.put(each, of(error)));
+            clocks.running().keySet().forEach(each -> changed.put(each, lookOf(each)));
         }
         changed.put(node, of(offset));
         return ImmutableMap.copyOf(changed);

@@ -3,10 +3,11 @@ package dsim.algorithms.clocks.report;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.TrueClocks;
 import dsim.algorithms.clocks.history.TrueClocks.Reading;
 import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
-import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
@@ -14,10 +15,8 @@ import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
@@ -34,11 +33,15 @@ public final class ClockChart implements ReportObserver {
     private static final double NANOS = 1e9;
 
     private final Map<Address, List<Reading>> clocks = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
-    private final Set<Address> corrected = new HashSet<>();
+    private final TrueClocks history;
+
+    public ClockChart(SharedAggregates run) {
+        this.history = run.of(ClockHistory.SHARED).clocks();
+    }
 
     @Override
     public void on(TraceEvent event) {
-        if (event.subject() instanceof Corrected && corrected.add(event.node())) {
+        if (history.isFirstCorrection(event)) {
             restart(event);
         } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
@@ -83,7 +86,10 @@ public final class ClockChart implements ReportObserver {
         // The areas of several clocks would cover each other, so only JSON always contains the bounds.
         return ImmutableList.of(
                 chart("clocks", "", true),
-                chart("", corrected.isEmpty() ? "Clocks" : "The remaining error of the clocks", withBounds == 1));
+                chart(
+                        "",
+                        history.firstCorrections().isEmpty() ? "Clocks" : "The remaining error of the clocks",
+                        withBounds == 1));
     }
 
     private Chart chart(String key, String title, boolean hasAreas) {
@@ -102,7 +108,7 @@ public final class ClockChart implements ReportObserver {
         if (hasAreas) {
             sentences.add("The area around a line is the node's own claim: the clock that it follows is in there.");
         }
-        if (!corrected.isEmpty()) {
+        if (!history.firstCorrections().isEmpty()) {
             sentences.add("The chart begins when each clock has been corrected once.");
         }
         if (clocks.size() > CLOCKS_MAX) {

@@ -2,7 +2,9 @@ package dsim.algorithms.clocks.report;
 
 import dsim.actor.Address;
 import dsim.algorithm.Sentences;
+import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.ClockText;
+import dsim.algorithms.clocks.history.Estimates.Exchange;
 import dsim.algorithms.clocks.history.SlaveNames;
 import dsim.algorithms.clocks.protocol.ClockObservation.BecameMaster;
 import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
@@ -19,9 +21,7 @@ import dsim.algorithms.clocks.protocol.ClockObservation.TurnedAway;
 import dsim.algorithms.clocks.protocol.CristianClient;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -79,33 +79,28 @@ public final class ClockNarration {
 
     /** The narration of Cristian's client. It is silent about the messages, because printing would lengthen a live round trip. */
     public static Function<TraceEvent, Optional<String>> ofCristian() {
-        Map<Address, Estimated> fastest = new HashMap<>();
+        ClockHistory history = new ClockHistory();
         Set<Address> connected = new HashSet<>();
         return event -> {
+            history.on(event);
             Optional<String> sentence = SENTENCES.apply(event);
             if (event.subject() == CristianClient.Timer.CONNECTED) {
                 connected.add(event.node());
             } else if (event.subject() instanceof Estimated estimate) {
-                fastest.merge(event.node(), estimate, ClockNarration::faster);
+
                 long halfTrip = estimate.roundTrip().toNanos() / 2;
                 return sentence.map(text -> text + ", from T + RTT/2 = "
                         + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip))
                         + (connected.contains(event.node()) ? "; the bound includes the time for connecting" : ""));
             } else if (event.subject() instanceof Corrected) {
-                Estimated used = fastest.remove(event.node());
-                return used == null
-                        ? sentence
-                        : sentence.map(text -> text + ", using the fastest of its replies (T = "
-                                + ClockText.timeOfDay(used.serverClock()) + ")");
-            } else if (event.subject() instanceof NoEstimate || event.kind() == TraceEvent.Kind.CRASH) {
-                fastest.remove(event.node());
+                Optional<Exchange> used = history.estimates().fastestUsed();
+                if (used.isPresent()) {
+                    String time = ClockText.timeOfDay(used.get().estimate().serverClock());
+                    return sentence.map(text -> text + ", using the fastest of its replies (T = " + time + ")");
+                }
             }
             return sentence;
         };
-    }
-
-    private static Estimated faster(Estimated earlier, Estimated later) {
-        return later.roundTrip().compareTo(earlier.roundTrip()) < 0 ? later : earlier;
     }
 
     private static String sees(String node, Address other, Duration offset) {

@@ -2,10 +2,11 @@ package dsim.algorithms.clocks.report;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.TrueClocks;
 import dsim.algorithms.clocks.history.TrueClocks.Reading;
 import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
-import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
@@ -13,10 +14,8 @@ import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** A chart of how the clocks come together. It ends soon afterwards, because the remaining errors would be invisible at its scale. */
@@ -28,16 +27,20 @@ public final class ConvergenceChart implements ReportObserver {
     private static final double TOGETHER = 0.05;
 
     private final Map<Address, List<Reading>> clocks = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
-    private final Set<Address> corrected = new HashSet<>();
+    private final TrueClocks history;
     private boolean hasMoreClocks;
     private double largestSpread;
     private long endNanos = Long.MAX_VALUE;
     private long nowNanos;
 
+    public ConvergenceChart(SharedAggregates run) {
+        this.history = run.of(ClockHistory.SHARED).clocks();
+    }
+
     @Override
     public void on(TraceEvent event) {
         nowNanos = event.timeNanos();
-        if (event.subject() instanceof Corrected && corrected.add(event.node()) && clocks.containsKey(event.node())) {
+        if (history.isFirstCorrection(event) && clocks.containsKey(event.node())) {
             endNanos = Long.MAX_VALUE; // the chart shows the first correction of each clock, however late it comes
         } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
@@ -68,14 +71,14 @@ public final class ConvergenceChart implements ReportObserver {
                 .toList();
         double spread = (double) offsets.get(offsets.size() - 1) - offsets.get(0);
         largestSpread = Math.max(largestSpread, spread);
-        if (!corrected.isEmpty() && spread < TOGETHER * largestSpread) {
+        if (!history.firstCorrections().isEmpty() && spread < TOGETHER * largestSpread) {
             endNanos = Math.min(endNanos, 2 * nowNanos);
         }
     }
 
     @Override
     public ImmutableList<Section> sections() {
-        if (corrected.isEmpty() || clocks.isEmpty()) {
+        if (history.firstCorrections().isEmpty() || clocks.isEmpty()) {
             return ImmutableList.of();
         }
         Chart.Builder chart = Chart.titled(

@@ -7,21 +7,16 @@ import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Sketch;
 import dsim.algorithms.clocks.history.ClockText;
+import dsim.algorithms.clocks.history.Estimates;
+import dsim.algorithms.clocks.history.Estimates.Exchange;
 import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.algorithms.clocks.protocol.ClockObservation.Estimated;
-import dsim.algorithms.clocks.protocol.ClockObservation.NoEstimate;
 import dsim.algorithms.clocks.wire.CristianMessage;
 import dsim.trace.TraceEvent;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -31,37 +26,8 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
     /** A smaller allowance for drift disappears in the rounding of the captions. */
     private static final long VISIBLE_NANOS = 50_000;
 
-    /** An estimate, and how long its reply has really travelled. A live run does not know that time. */
-    private record Exchange(Estimated estimate, Optional<Long> replyNanos) {
-
-        long tripNanos() {
-            return estimate.roundTrip().toNanos();
-        }
-
-        Instant result() {
-            return estimate.own().plus(estimate.offset());
-        }
-
-        /** The time that the client adds to T. */
-        long addedNanos() {
-            return Duration.between(estimate.serverClock(), result()).toNanos();
-        }
-
-        double share(long nanos) {
-            return (double) nanos / Math.max(1, tripNanos());
-        }
-
-        double answeredAt() {
-            return 1 - share(replyNanos.orElse(addedNanos()));
-        }
-    }
-
     private final ClockAppearances clocks;
     private final Set<Address> clients;
-    private final Set<Address> explained = new HashSet<>();
-
-    /** The exchanges of each client's present synchronization. */
-    private final Map<Address, List<Exchange>> exchanges = new HashMap<>();
 
     public CristianAppearances(Deployment<?> run) {
         this.clocks = new ClockAppearances(run);
@@ -87,16 +53,11 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
             return ImmutableMap.of(node, onEstimate(event, estimate, now));
         } else if (event.subject() instanceof Corrected corrected) {
             return ImmutableMap.of(node, onCorrection(node, corrected, now));
-        } else if (event.subject() instanceof NoEstimate || event.kind() == TraceEvent.Kind.CRASH) {
-            exchanges.remove(node);
         }
         return changed;
     }
 
-    private Appearance onEstimate(TraceEvent event, Estimated estimate, Appearance now) {
-        Optional<Long> replyNanos = clocks.clockOf(estimate.server(), event.timeNanos())
-                .map(clock -> Duration.between(estimate.serverClock(), clock).toNanos());
-        exchanges.computeIfAbsent(event.node(), first -> new ArrayList<>()).add(new Exchange(estimate, replyNanos));
+    private static Appearance onEstimate(TraceEvent event, Estimated estimate, Appearance now) {
         return now.caption(event.node().host() + " measures a round trip (RTT) of "
                 + ClockText.rounded(estimate.roundTrip().toNanos()) + ", and estimates that "
                 + estimate.server().name() + " is "
@@ -104,28 +65,34 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
     }
 
     private Appearance onCorrection(Address client, Corrected corrected, Appearance now) {
-        List<Exchange> tries = exchanges.remove(client);
-        return now.stages(tries != null && explained.add(client) ? explain(client.host(), tries, now) : List.of())
+        Estimates estimates = clocks.history().estimates();
+        boolean isFirst = !clocks.history().clocks().isCorrectedAgain(client);
+        List<Appearance> stages = estimates
+                .fastestUsed()
+                .filter(used -> isFirst)
+                .map(used -> explain(client.host(), used, estimates.usedCount(), now))
+                .orElse(List.of());
+        return now.stages(stages)
                 .caption(client.host() + " corrects its clock by "
                         + ClockText.roundedWithSign(corrected.by().toNanos())
                         + ", the difference between T + RTT/2 and its own clock at the fastest reply");
     }
 
-    private static List<Appearance> explain(String client, List<Exchange> tries, Appearance now) {
-        Exchange used = Collections.min(tries, Comparator.comparingLong(Exchange::tripNanos));
-        String time = "T = " + ClockText.shortTime(used.estimate.serverClock());
+    private static List<Appearance> explain(String client, Exchange used, int tries, Appearance now) {
+        String time = "T = " + ClockText.shortTime(used.estimate().serverClock());
         String trip = "RTT = " + ClockText.rounded(used.tripNanos());
         String half = Math.abs(used.addedNanos() - used.tripNanos() / 2) < VISIBLE_NANOS ? "RTT/2" : "RTT/2 + drift";
-        double assumedArrival = used.answeredAt() + used.share(used.addedNanos());
+        double answeredAt = 1 - share(used, used.replyNanos().orElse(used.addedNanos()));
+        double assumedArrival = answeredAt + share(used, used.addedNanos());
         ImmutableList<Sketch.Span> spans = ImmutableList.of(
                 new Sketch.Span(0, 1, trip),
-                new Sketch.Span(used.answeredAt(), assumedArrival, half + " = " + ClockText.rounded(used.addedNanos())),
+                new Sketch.Span(answeredAt, assumedArrival, half + " = " + ClockText.rounded(used.addedNanos())),
                 errorSpan(used, assumedArrival));
         List<String> captions = List.of(
                 client
-                        + (tries.size() == 1
+                        + (tries == 1
                                 ? " uses its only exchange: "
-                                : " uses the fastest of its " + tries.size()
+                                : " uses the fastest of its " + tries
                                         + " exchanges, which leaves the least room for error: ")
                         + trip,
                 client
@@ -136,27 +103,32 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
         for (int i = 0; i < spans.size(); i++) {
             stages.add(now.news(captions.get(i))
                     .sketch(new Sketch.RoundTrip(
-                            client, used.estimate.server().name(), used.answeredAt(), time, spans.subList(0, i + 1))));
+                            client, used.estimate().server().name(), answeredAt, time, spans.subList(0, i + 1))));
         }
         return stages;
     }
 
     private static Sketch.Span errorSpan(Exchange used, double assumedArrival) {
-        long bound = used.estimate.bound().toNanos();
-        return used.replyNanos
+        long bound = used.estimate().bound().toNanos();
+        return used.replyNanos()
                 .map(reply -> new Sketch.Span(
                         1, assumedArrival, "error = " + ClockText.roundedWithSign(used.addedNanos() - reply)))
                 .orElse(new Sketch.Span(
-                        1 - used.share(bound), 1 + used.share(bound), "error within ±" + ClockText.rounded(bound)));
+                        1 - share(used, bound), 1 + share(used, bound), "error within ±" + ClockText.rounded(bound)));
     }
 
     private static String errorCaption(Exchange used) {
-        return used.replyNanos
+        return used.replyNanos()
                 .map(reply -> "the reply really took " + ClockText.rounded(reply)
                         + ", so the remaining error against the server is "
                         + ClockText.rounded(used.addedNanos()) + " − " + ClockText.rounded(reply) + " ≈ "
                         + ClockText.roundedWithSign(used.addedNanos() - reply))
                 .orElse("the reply's real delay is unknown, so the remaining error may be up to "
-                        + ClockText.rounded(used.estimate.bound().toNanos()));
+                        + ClockText.rounded(used.estimate().bound().toNanos()));
+    }
+
+    /** A length of time as a share of the round trip. */
+    private static double share(Exchange used, long nanos) {
+        return (double) nanos / Math.max(1, used.tripNanos());
     }
 }

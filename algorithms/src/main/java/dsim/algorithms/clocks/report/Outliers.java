@@ -1,21 +1,17 @@
 package dsim.algorithms.clocks.report;
 
 import com.google.common.collect.ImmutableList;
-import dsim.actor.Address;
-import dsim.algorithms.clocks.protocol.ClockAverage;
-import dsim.algorithms.clocks.protocol.ClockObservation.BecameMaster;
-import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
-import dsim.algorithms.clocks.protocol.ClockObservation.Estimated;
-import dsim.algorithms.clocks.protocol.ClockObservation.GaveWay;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.clocks.history.ClockHistory;
+import dsim.algorithms.clocks.history.Round;
+import dsim.algorithms.clocks.protocol.BerkeleyNode;
 import dsim.check.ReportObserver;
 import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -24,32 +20,22 @@ public final class Outliers implements ReportObserver {
 
     private static final int NAMES_MAX = 4;
 
+    private final ClockHistory history;
     private final Duration gamma;
-
-    /** For each master, the offsets that it has estimated in its present round. */
-    private final Map<Address, Map<Address, Duration>> rounds = new HashMap<>();
-
     private final Set<String> leftOut = new TreeSet<>();
 
-    public Outliers(Duration gamma) {
-        this.gamma = gamma;
+    public Outliers(SharedAggregates run) {
+        this.history = run.of(ClockHistory.SHARED);
+        this.gamma = run.groups(BerkeleyNode.Config.class).get(0).config().gamma();
     }
 
     @Override
     public void on(TraceEvent event) {
-        Map<Address, Duration> offsets = rounds.get(event.node());
-        if (event.subject() instanceof BecameMaster) {
-            rounds.put(event.node(), new HashMap<>());
-        } else if (event.subject() instanceof GaveWay || event.kind() == TraceEvent.Kind.CRASH) {
-            rounds.remove(event.node());
-        } else if (offsets != null && event.subject() instanceof Estimated estimate) {
-            offsets.put(estimate.server(), estimate.offset());
-        } else if (offsets != null && event.subject() instanceof Corrected) {
-            offsets.put(event.node(), Duration.ZERO);
-            Set<Duration> included = new HashSet<>(ClockAverage.included(offsets.values(), gamma));
-            offsets.values().removeAll(included);
-            offsets.keySet().forEach(node -> leftOut.add(node.name()));
-            offsets.clear();
+        Optional<Round> round = history.endedRound();
+        if (round.isPresent() && history.isElectedMaster(event.node())) {
+            round.get()
+                    .outliers(gamma)
+                    .forEach(outlier -> leftOut.add(outlier.clock().name()));
         }
     }
 

@@ -1,0 +1,71 @@
+package dsim.algorithms.clocks.history;
+
+import dsim.actor.Address;
+import dsim.algorithm.Aggregate;
+import dsim.algorithms.clocks.protocol.ClockObservation.BecameMaster;
+import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.Optional;
+
+/** Follows the clocks of a run. Checks, metrics, answers and pictures read its parts. */
+public final class ClockHistory implements TraceSink {
+    public static final Aggregate<ClockHistory> SHARED = new Aggregate<>(ClockHistory::new);
+
+    private final TrueClocks clocks = new TrueClocks();
+    private final UncorrectedClocks uncorrected = new UncorrectedClocks();
+    private final Estimates estimates = new Estimates(clocks);
+    private final CourseRounds courseRounds = new CourseRounds();
+    private final Masters masters = new Masters();
+    private boolean hasElectedMaster;
+    private boolean hasFault;
+    private Optional<Round> endedRound = Optional.empty();
+
+    @Override
+    public void on(TraceEvent event) {
+        clocks.on(event);
+        uncorrected.on(event);
+        estimates.on(event);
+        masters.on(event);
+        hasElectedMaster |= event.subject() instanceof BecameMaster;
+        hasFault |= event.kind() == TraceEvent.Kind.FAULT || event.kind() == TraceEvent.Kind.CRASH;
+        endedRound = courseRounds.follow(event);
+        if (event.subject() instanceof Corrected corrected && isElectedMaster(event.node())) {
+            endedRound = Optional.of(Round.of(event, estimates.usedDifferences(), corrected.by()));
+        }
+    }
+
+    public TrueClocks clocks() {
+        return clocks;
+    }
+
+    public UncorrectedClocks uncorrected() {
+        return uncorrected;
+    }
+
+    public Estimates estimates() {
+        return estimates;
+    }
+
+    public CourseRounds courseRounds() {
+        return courseRounds;
+    }
+
+    /** The round that the latest event has ended, in either version of Berkeley's algorithm. */
+    public Optional<Round> endedRound() {
+        return endedRound;
+    }
+
+    public boolean isElectedMaster(Address node) {
+        return masters.holders().contains(node);
+    }
+
+    /** Whether a node has ever been an elected master. */
+    public boolean hasElectedMaster() {
+        return hasElectedMaster;
+    }
+
+    public boolean hasFault() {
+        return hasFault;
+    }
+}
