@@ -91,7 +91,8 @@ public final class Bitcoin implements AlgorithmProvider {
                         Fetches::duration))
                 .metric(FETCHES.metric(
                         "peers.failed", COUNT, "peers that did not deliver the block, by reason", Fetches::failures))
-                .report("bitcoin-block", ClientReport::new)
+                .reportOfAggregates(
+                        "bitcoin-block", run -> new ClientReport(run.groups(ClientConfig.class), run.of(FETCHES)))
                 .narrator(BitcoinNarration.SENTENCES)
                 .appearances(run -> new ChainAppearances())
                 .live(

@@ -18,7 +18,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.CheckDefinition.Trait;
-import dsim.algorithm.Deployment;
+import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tolerance;
 import dsim.algorithm.Tool;
@@ -51,6 +51,7 @@ import dsim.algorithms.torrent.wire.FileTransport;
 import dsim.algorithms.torrent.wire.TorrentTransport;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -122,7 +123,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .assumes("a seed stays until every piece has spread")
                 .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
                 .appearances(TransferAppearances::ofSwarmWithDecisions)
-                .with(peer -> measured(peer, "peers", Distribution::ofSwarm))
+                .with(peer -> measured(peer, "peers", SwarmConfig.class, Distribution::ofSwarm))
                 .report("upload-limits", UploadLimits::new)
                 .metric(DOWNLOADS.metric(
                         "swarm.downloading",
@@ -138,7 +139,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         "no-piece-lost",
                         "every piece is stored by a peer that is present."
                                 + " The check is vacuous until a peer with the file has joined",
-                        run -> new NoPieceLost(Distribution.ofSwarm(run)),
+                        run -> new NoPieceLost(Distribution.ofSwarm(run.groups())),
                         Trait.INVARIANT)
                 .observedTheory((run, shared) -> SwarmTheory.ofSwarm(run, shared.of(DOWNLOADS)))
                 .build();
@@ -158,7 +159,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .assumes("the server does not crash: clients do not connect again")
                 .appearances(run -> TransferAppearances.ofServer(run.nodes()))
-                .with(transfer -> measured(transfer, "clients", Distribution::ofServer))
+                .with(transfer -> measured(transfer, "clients", FileTransfer.Config.class, Distribution::ofServer))
                 .report("throughput", ThroughputTable::new)
                 .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))
                 .build();
@@ -172,23 +173,24 @@ public final class BitTorrent implements AlgorithmProvider {
     private static <C extends Record, T> void measured(
             Algorithm.Builder<C, TorrentMessage, T> algorithm,
             String nodes,
-            Function<Deployment<C>, Distribution> distribution) {
+            Class<C> config,
+            Function<List<NodeGroup<C>>, Distribution> distribution) {
         algorithm
                 .check(
                         nodes + "-complete",
                         "all " + nodes + " have received the file. The check is vacuous if no node needs the file",
-                        run -> distribution.apply(run).isComplete())
+                        run -> distribution.apply(run.groups()).isComplete())
                 .check(
                         "running-" + nodes + "-complete",
                         "the file has reached at least one of the " + nodes
                                 + ", and all that have not crashed. The check is vacuous if no node needs the file",
-                        run -> distribution.apply(run).isCompleteWhereRunning())
+                        run -> distribution.apply(run.groups()).isCompleteWhereRunning())
                 .check(
                         nodes + "-within-bandwidth",
                         "none of the " + nodes
                                 + " has the file earlier than the bandwidths allow."
                                 + " The check is vacuous if no download has finished",
-                        run -> new LowerBound(distribution.apply(run)),
+                        run -> new LowerBound(distribution.apply(run.groups())),
                         Trait.INVARIANT,
                         Trait.NEEDS_NETWORK)
                 .metric(DOWNLOADS.metric(
@@ -219,8 +221,10 @@ public final class BitTorrent implements AlgorithmProvider {
                         "swarm.seeding")
                 .narrator(DistributionNarration::new)
                 .report("race", run -> new RaceChart())
-                .reportOfAggregates("speedup", Speedup::new)
-                .report(nodes, run -> new DistributionTable(nodes, distribution.apply(run)));
+                .reportOfAggregates("speedup", run -> new Speedup(run, run.of(DOWNLOADS)))
+                .reportOfAggregates(
+                        nodes,
+                        run -> new DistributionTable(nodes, distribution.apply(run.groups(config)), run.of(DOWNLOADS)));
     }
 
     private static String requestInWords(TrackerMessage request) {

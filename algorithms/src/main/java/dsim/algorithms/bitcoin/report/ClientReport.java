@@ -3,7 +3,6 @@ package dsim.algorithms.bitcoin.report;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.bitcoin.client.ClientConfig;
 import dsim.algorithms.bitcoin.client.ClientObservation;
@@ -29,17 +28,18 @@ public final class ClientReport implements ReportObserver {
     private final ClientConfig config;
     private final ImmutableList<Address> candidates;
     private final Reactions reactions = new Reactions();
-    private final Fetches fetches = new Fetches();
+    private final Fetches fetches;
     private Optional<Address> client = Optional.empty();
     private Optional<Fetched> fetched = Optional.empty();
     private String obstacle = "";
     private boolean isDone;
 
-    public ClientReport(Deployment<ClientConfig> run) {
-        NodeGroup<ClientConfig> group = run.groups().stream()
+    public ClientReport(List<NodeGroup<ClientConfig>> groups, Fetches fetches) {
+        this.fetches = fetches;
+        NodeGroup<ClientConfig> group = groups.stream()
                 .filter(each -> tampers(each.config()))
                 .findFirst()
-                .orElse(run.groups().get(0));
+                .orElse(groups.get(0));
         this.config = group.config();
         this.candidates = group.nodes();
     }
@@ -55,7 +55,7 @@ public final class ClientReport implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {
-        fetches.on(event);
+
         if (event.kind() == TraceEvent.Kind.CRASH) {
             reactions.on(event);
         } else if (client.isEmpty()) {

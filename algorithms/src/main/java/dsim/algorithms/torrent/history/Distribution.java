@@ -2,7 +2,6 @@ package dsim.algorithms.torrent.history;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithms.torrent.protocol.Torrent;
 import dsim.algorithms.torrent.server.FileTransfer;
@@ -43,10 +42,6 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
         this(torrent, parties, false);
     }
 
-    public static Distribution ofSwarm(Deployment<SwarmConfig> run) {
-        return ofSwarm(run.groups());
-    }
-
     public static Distribution ofSwarm(List<NodeGroup<SwarmConfig>> groups) {
         return new Distribution(
                 groups.get(0).config().content().torrent(),
@@ -57,10 +52,6 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
                                 group.config().seed(),
                                 !group.config().peer().freeRider()))
                         .collect(ImmutableList.toImmutableList()));
-    }
-
-    public static Distribution ofServer(Deployment<FileTransfer.Config> run) {
-        return ofServer(run.groups());
     }
 
     public static Distribution ofServer(List<NodeGroup<FileTransfer.Config>> groups) {

@@ -19,7 +19,7 @@ public final class SwarmTheory {
     private SwarmTheory() {}
 
     public static Supplier<ImmutableList<String>> ofServer(Deployment<FileTransfer.Config> run, Downloads downloads) {
-        Distribution distribution = Distribution.ofServer(run);
+        Distribution distribution = Distribution.ofServer(run.groups());
         return () -> isLimited(distribution) && isComplete(distribution, downloads)
                 ? ImmutableList.of(text(
                         "a server needs at least max(N F/u_s, F/d_min) = %.1f s for %,d clients",
@@ -37,7 +37,7 @@ public final class SwarmTheory {
     }
 
     private static ImmutableList<String> statements(Deployment<SwarmConfig> run, Downloads downloads) {
-        Distribution distribution = Distribution.ofSwarm(run);
+        Distribution distribution = Distribution.ofSwarm(run.groups());
         if (!isLimited(distribution)) {
             return ImmutableList.of();
         }

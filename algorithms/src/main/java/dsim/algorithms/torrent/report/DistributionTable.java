@@ -24,22 +24,21 @@ public final class DistributionTable implements ReportObserver {
 
     private final String nodes;
     private final Distribution distribution;
-    private final Downloads downloads = new Downloads();
+    private final Downloads downloads;
 
     /**
      * A table for one run.
      *
      * @param nodes names the nodes that need the file; the key of the table
      */
-    public DistributionTable(String nodes, Distribution distribution) {
+    public DistributionTable(String nodes, Distribution distribution, Downloads downloads) {
+        this.downloads = downloads;
         this.nodes = nodes;
         this.distribution = distribution;
     }
 
     @Override
-    public void on(TraceEvent event) {
-        downloads.on(event);
-    }
+    public void on(TraceEvent event) {}
 
     @Override
     public ImmutableList<Section> sections() {
@@ -64,15 +63,7 @@ public final class DistributionTable implements ReportObserver {
                 .with(
                         Column.numbers("longestTime", "longest", "s"),
                         party -> ifAny(party, times(party).getMax()))
-                .with(
-                        Column.numbers("sent", "sent by each", "MB"),
-                        party -> Value.of(
-                                sent(party)
-                                        / MEGABYTE
-                                        / Math.max(
-                                                1,
-                                                downloads.members(party.nodes()).size()),
-                                1))
+                .with(Column.numbers("sent", "sent by each", "MB"), this::megabytesOfEach)
                 .with(Column.numbers("uplinkUse", "uplinks used", "%"), party -> uplinkUse(party, end))
                 .build();
         return ImmutableList.of(
@@ -116,5 +107,10 @@ public final class DistributionTable implements ReportObserver {
         return Double.isInfinite(party.up()) || presence == 0
                 ? Value.NONE
                 : Value.of(PERCENT * BITS * sent(party) / (party.up() * presence), 1);
+    }
+
+    private Value megabytesOfEach(Party party) {
+        int joined = downloads.members(party.nodes()).size();
+        return Value.of(sent(party) / MEGABYTE / Math.max(1, joined), 1);
     }
 }

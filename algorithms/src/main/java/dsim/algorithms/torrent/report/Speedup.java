@@ -21,19 +21,16 @@ public final class Speedup implements ReportObserver {
 
     private final List<NodeGroup<FileTransfer.Config>> serverGroups;
     private final List<NodeGroup<SwarmConfig>> swarmGroups;
-    private final Downloads downloads = new Downloads();
+    private final Downloads downloads;
 
-    public Speedup(SharedAggregates run) {
+    public Speedup(SharedAggregates run, Downloads downloads) {
+        this.downloads = downloads;
         this.serverGroups = run.groups(FileTransfer.Config.class);
         this.swarmGroups = run.groups(SwarmConfig.class);
     }
 
     @Override
-    public void on(TraceEvent event) {
-        if (event.kind() == TraceEvent.Kind.OBSERVATION) {
-            downloads.on(event);
-        }
-    }
+    public void on(TraceEvent event) {}
 
     @Override
     public ImmutableList<Section> sections() {

@@ -105,7 +105,7 @@ public final class ThroughputTable implements ReportObserver {
                     .ifPresent(path -> clients.computeIfAbsent(path, any -> new ArrayList<>())
                             .add(client));
         }
-        double bits = Distribution.ofServer(run).bits();
+        double bits = Distribution.ofServer(run.groups()).bits();
         List<Row> rows = new ArrayList<>();
         clients.forEach((path, nodes) -> {
             List<Member> complete = downloads.members(ImmutableList.copyOf(nodes)).stream()

@@ -25,7 +25,8 @@ public record UploadLimits(Deployment<SwarmConfig> run) implements ReportObserve
     @Override
     public ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> notes = ImmutableList.builder();
-        ImmutableList<Distribution.Party> parties = Distribution.ofSwarm(run).parties();
+        ImmutableList<Distribution.Party> parties =
+                Distribution.ofSwarm(run.groups()).parties();
         for (int i = 0; i < parties.size(); i++) {
             Distribution.Party party = parties.get(i);
             Optional<Long> limit = run.groups().get(i).config().peer().uploadLimit();
