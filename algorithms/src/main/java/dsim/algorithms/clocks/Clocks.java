@@ -34,8 +34,8 @@ import dsim.algorithms.clocks.protocol.CourseMaster;
 import dsim.algorithms.clocks.protocol.CourseSlave;
 import dsim.algorithms.clocks.protocol.CristianClient;
 import dsim.algorithms.clocks.protocol.TimeServer;
+import dsim.algorithms.clocks.report.BerkeleyAppearances;
 import dsim.algorithms.clocks.report.ClockAnswer;
-import dsim.algorithms.clocks.report.ClockAppearances;
 import dsim.algorithms.clocks.report.ClockChart;
 import dsim.algorithms.clocks.report.ClockNarration;
 import dsim.algorithms.clocks.report.ConvergenceChart;
@@ -134,6 +134,7 @@ public final class Clocks implements AlgorithmProvider {
                 .role("master", "the node that polls the others", Masters::new)
                 .check("one-master", "one live node polls the others. The check is never vacuous", run -> new Masters())
                 .narrator(ClockNarration.SENTENCES)
+                .appearances(BerkeleyAppearances::new)
                 .live(
                         "berkeley-node",
                         "Runs a node of a group that elects its master",
@@ -154,6 +155,7 @@ public final class Clocks implements AlgorithmProvider {
                 .server()
                 .with(Clocks::measured)
                 .narrator(ClockNarration::ofCourseMaster)
+                .appearances(BerkeleyAppearances::new)
                 .serve(
                         "berkeley",
                         "Synchronizes the clocks of slaves",
@@ -176,6 +178,7 @@ public final class Clocks implements AlgorithmProvider {
                 .with(Clocks::measured)
                 .with(Clocks::agreeing)
                 .narrator(ClockNarration.SENTENCES)
+                .appearances(BerkeleyAppearances::new)
                 .live(
                         "berkeley",
                         "Reports a clock to a master and applies its corrections",
@@ -200,7 +203,6 @@ public final class Clocks implements AlgorithmProvider {
                         "true offset of each clock at the end; the value is the largest, without its sign",
                         history -> history.clocks().offsets()))
                 .reportOfAggregates("clock-answer", ClockAnswer::new)
-                .appearances(ClockAppearances::new)
                 .metric(ClockHistory.SHARED.metric(
                         "clock.skew",
                         MILLISECONDS,

@@ -34,7 +34,7 @@ public final class ClockAppearances implements Function<TraceEvent, Map<Address,
     /** The error that fills a node: it grows with the largest one so far, in steps. */
     private long fullNanos = MILLI;
 
-    public ClockAppearances(Deployment<?> run) {
+    ClockAppearances(Deployment<?> run) {
         this.nodes = new HashSet<>(run.nodes());
         this.isCourseMaster = run.config() instanceof CourseMaster.Config;
     }
