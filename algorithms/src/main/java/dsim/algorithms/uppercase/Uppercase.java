@@ -102,6 +102,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .revision(3, "a client stops reading an answer above 65,536 characters")
                 .requests(TextRequests::new)
                 .report("clients", ClientOutcomes::new)
+                .appearances(TextAppearances::new)
                 .check(
                         "answered",
                         "every client that has asked has received an answer. The check is never vacuous",
