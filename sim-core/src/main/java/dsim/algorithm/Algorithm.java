@@ -217,8 +217,10 @@ public final class Algorithm<C extends Record, M, T> {
         return liveModes;
     }
 
+    /** The observers of a run, which share nothing. The caller passes the events to them. */
     public ImmutableMap<String, ReportObserver> reportObservers(Deployment<C> run) {
-        return reportObservers(run, new SharedAggregates());
+        return ImmutableMap.copyOf(
+                Maps.transformValues(reportObservers, each -> StandaloneReport.of(own -> each.apply(run, own))));
     }
 
     /** The observers of a run. The caller passes the events to them, and to the aggregates that they have asked for. */
@@ -546,7 +548,7 @@ public final class Algorithm<C extends Record, M, T> {
 
         /** Adds sections to the report like {@link #report}, from an observer that reads the shared aggregates. */
         public Builder<C, M, T> reportOfAggregates(String word, Function<SharedAggregates, ReportObserver> observer) {
-            reportObservers.put(word, (run, aggregates) -> observer.apply(aggregates));
+            reportObservers.put(word, (run, aggregates) -> observer.apply(aggregates.knowing(config, run.groups())));
             return this;
         }
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** The aggregates of a run, in the order in which they were asked for. */
 public final class SharedAggregates {
-    private final Map<Aggregate<?>, TraceSink> sinks = new LinkedHashMap<>();
+    private final Map<Aggregate<?>, TraceSink> sinks;
 
     private final Function<Class<?>, List<? extends NodeGroup<?>>> groups;
 
@@ -25,7 +25,19 @@ public final class SharedAggregates {
      * @param groups returns its groups that have a type of configuration
      */
     public SharedAggregates(Function<Class<?>, List<? extends NodeGroup<?>>> groups) {
+        this(groups, new LinkedHashMap<>());
+    }
+
+    private SharedAggregates(
+            Function<Class<?>, List<? extends NodeGroup<?>>> groups, Map<Aggregate<?>, TraceSink> sinks) {
         this.groups = groups;
+        this.sinks = sinks;
+    }
+
+    /** A view of the same aggregates that knows the groups of one algorithm, even if the groups of the run are unknown. */
+    <C> SharedAggregates knowing(Class<C> config, List<NodeGroup<C>> known) {
+        boolean isKnown = !groups(config).isEmpty();
+        return isKnown ? this : new SharedAggregates(type -> type == config ? known : groups.apply(type), sinks);
     }
 
     /** The groups of the run that have a type of configuration. An aggregate needs them to include nodes that emit nothing. */
