@@ -259,11 +259,15 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     private void onRequest(Envelope request, Consumer<Body> onAnswer, Runnable onSilence) {
-        members.stream()
-                .filter(member -> member.isMember()
-                        && (request.to().equals(Envelope.ANY) || request.to().equals(member.self.id())))
-                .findFirst()
-                .ifPresentOrElse(member -> member.onRequest(request, onAnswer), onSilence);
+        for (Member member : members) {
+            boolean isAddressed =
+                    request.to().equals(Envelope.ANY) || request.to().equals(member.self.id());
+            if (isAddressed && member.isMember()) {
+                member.onRequest(request, onAnswer);
+                return;
+            }
+        }
+        onSilence.run();
     }
 
     /** Repeats a failed lookup after one timeout, in which the members notice a silent neighbour. */

@@ -113,11 +113,17 @@ final class EntryStore {
      */
     void distribute(ImmutableList<Peer> successors) {
         toMove.removeIf(slot -> owns(slot.id()) || entries.get(slot).isEmpty());
-        move(toMove.stream().flatMap(slot -> entries.get(slot).stream()).toList());
-        ImmutableList<Peer> next = successors.stream().limit(replicas - 1L).collect(ImmutableList.toImmutableList());
+        if (!toMove.isEmpty()) {
+            move(toMove.stream().flatMap(slot -> entries.get(slot).stream()).toList());
+        }
+        ImmutableList<Peer> next = successors.subList(0, Math.min(successors.size(), replicas - 1));
         ImmutableList<Peer> present = holders;
         holders = next;
-        next.stream().filter(peer -> !present.contains(peer)).forEach(peer -> copy(peer, own()));
+        for (Peer peer : next) {
+            if (!present.contains(peer)) {
+                copy(peer, own());
+            }
+        }
     }
 
     private List<Entry> own() {

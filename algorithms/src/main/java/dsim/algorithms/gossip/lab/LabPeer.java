@@ -34,7 +34,6 @@ import dsim.algorithms.gossip.wire.LabMessage.Suspicion;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashSet;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -235,7 +234,8 @@ public final class LabPeer implements Actor<LabMessage, LabPeer.Timer> {
 
     private String time() {
         Instant now = context.now();
-        return String.format(Locale.ROOT, "%d.%06d", now.getEpochSecond(), now.getNano() / 1000);
+        String micros = Integer.toString(now.getNano() / 1000);
+        return now.getEpochSecond() + "." + "0".repeat(6 - micros.length()) + micros;
     }
 
     /** The id of a gossip message. All peers compute the same id, since it follows from the text, which they forward unchanged. */

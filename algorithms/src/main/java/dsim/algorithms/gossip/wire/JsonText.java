@@ -20,7 +20,9 @@ final class JsonText {
 
     /** A text as it stands between quotation marks. Only what must be escaped is: recordings depend on the bytes. */
     static String escape(String text) {
-        return SPECIAL.matcher(text).replaceAll(found -> Matcher.quoteReplacement(JsonWriter.escape(found.group())));
+        return text.isEmpty()
+                ? text
+                : SPECIAL.matcher(text).replaceAll(found -> Matcher.quoteReplacement(JsonWriter.escape(found.group())));
     }
 
     /** The object or array that a text is. Its numbers print as they were written. */

@@ -1,7 +1,6 @@
 package dsim.algorithms.gossip.wire;
 
 import com.google.common.base.CharMatcher;
-import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.gossip.wire.Dialect.Habit;
 import dsim.algorithms.gossip.wire.LabMessage.Connect;
@@ -205,11 +204,9 @@ public final class LabCodec implements Codec<LabMessage> {
 
     /** The dialects that a text on this connection can have, the most likely one first. */
     private Stream<Dialect> dialects() {
-        ImmutableList<Dialect> possible = Stream.concat(Stream.of(dialect), Arrays.stream(Dialect.values()))
-                .filter(each -> each.has(Habit.SENDS_LENGTHS) == hasLengths.orElse(false))
-                .distinct()
-                .collect(ImmutableList.toImmutableList());
-        return possible.stream();
+        Stream<Dialect> others = Arrays.stream(Dialect.values()).filter(each -> each != dialect);
+        return Stream.concat(Stream.of(dialect), others)
+                .filter(each -> each.has(Habit.SENDS_LENGTHS) == hasLengths.orElse(false));
     }
 
     /** A node that introduces itself on a connection that is kept can be reached over it. */

@@ -28,33 +28,34 @@ final class Template {
 
     private static final String OTHER = "[^:,\"]+";
 
-    private final String text;
     private final ImmutableList<String> fields;
     private final Pattern pattern;
 
-    /** The text before the first field. It rules out most messages faster than the pattern does. */
-    private final String prefix;
+    /** The text before each field, and then the text after the last field. */
+    private final ImmutableList<String> literals;
 
     private final Optional<JsonPattern> json;
 
     Template(String text) {
-        this.text = text;
         this.json =
                 text.startsWith("{") || text.startsWith("[\"") ? Optional.of(new JsonPattern(text)) : Optional.empty();
         ImmutableList.Builder<String> names = ImmutableList.builder();
+        ImmutableList.Builder<String> between = ImmutableList.builder();
         StringBuilder regex = new StringBuilder();
         Matcher field = FIELD.matcher(text);
         int from = 0;
         while (field.find()) {
             names.add(field.group(1));
-            regex.append(literal(text.substring(from, field.start())))
+            String before = text.substring(from, field.start());
+            between.add(before);
+            regex.append(literal(before))
                     .append('(')
                     .append(CONTENT.getOrDefault(field.group(1), OTHER))
                     .append(')');
             from = field.end();
         }
         this.fields = names.build();
-        this.prefix = field.find(0) ? text.substring(0, field.start()) : text;
+        this.literals = between.add(text.substring(from)).build();
         this.pattern = Pattern.compile(regex + literal(text.substring(from)));
     }
 
@@ -68,7 +69,7 @@ final class Template {
 
     /** Whether the programs lack this message. */
     boolean isNone() {
-        return text.equals("-");
+        return fields.isEmpty() && literals.get(0).equals("-");
     }
 
     boolean has(String field) {
@@ -77,8 +78,11 @@ final class Template {
 
     /** The text with these values. */
     String fill(Map<String, String> values) {
-        return FIELD.matcher(text)
-                .replaceAll(field -> Matcher.quoteReplacement(values.getOrDefault(field.group(1), "")));
+        StringBuilder filled = new StringBuilder(literals.get(0));
+        for (int i = 0; i < fields.size(); i++) {
+            filled.append(values.getOrDefault(fields.get(i), "")).append(literals.get(i + 1));
+        }
+        return filled.toString();
     }
 
     /** The values in a text of this form; empty if it has another one. */
@@ -90,7 +94,7 @@ final class Template {
     Optional<ImmutableMap<String, String>> read(String whole, Optional<Object> parsed) {
         if (json.isPresent()) {
             return parsed.flatMap(json.get()::read);
-        } else if (!whole.startsWith(prefix)) {
+        } else if (!whole.startsWith(literals.get(0))) { // faster than the pattern
             return Optional.empty();
         }
         Matcher matcher = pattern.matcher(whole);
