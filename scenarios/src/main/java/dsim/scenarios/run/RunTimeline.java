@@ -1,13 +1,16 @@
 package dsim.scenarios.run;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +42,8 @@ public final class RunTimeline implements TraceSink {
     private final Map<Address, Span> open = new LinkedHashMap<>();
     private final Map<String, long[]> sent = new TreeMap<>();
     private long binNanos = FIRST_BIN_NANOS;
-    private final Map<Long, Long> inFlight = new LinkedHashMap<>();
-    private final Map<Integer, Long> delays = new TreeMap<>();
+    private final Map<Long, Long> inFlight = new HashMap<>();
+    private final Multiset<Integer> delays = HashMultiset.create();
     private long delivered;
 
     /** Creates an empty timeline. */
@@ -99,7 +102,7 @@ public final class RunTimeline implements TraceSink {
         Long since = inFlight.remove(event.message());
         if (since != null) {
             delivered++;
-            delays.merge(step(event.timeNanos() - since), 1L, Long::sum);
+            delays.add(step(event.timeNanos() - since));
         }
     }
 
@@ -124,20 +127,24 @@ public final class RunTimeline implements TraceSink {
         return binNanos;
     }
 
+    private List<Integer> steps() {
+        return delays.elementSet().stream().sorted().toList();
+    }
+
     /** Delays in nanoseconds, ascending. */
     double[] delays() {
-        return delays.keySet().stream()
+        return steps().stream()
                 .mapToDouble(step -> step < 0 ? 0 : StrictMath.exp((double) step / STEPS_PER_OCTAVE * LN_2))
                 .toArray();
     }
 
     /** The cumulative distribution at each of the {@link #delays}. */
     double[] shares() {
-        double[] shares = new double[delays.size()];
+        double[] shares = new double[delays.elementSet().size()];
         long sum = 0;
         int i = 0;
-        for (long count : delays.values()) {
-            sum += count;
+        for (int step : steps()) {
+            sum += delays.count(step);
             shares[i] = (double) sum / delivered;
             i++;
         }
