@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories with compare-and-set and failed operations, compared with a search through all orders. */
@@ -25,6 +26,7 @@ class CompareAndSetTest {
         return number == 0 ? Optional.empty() : Optional.of("v" + number);
     }
 
+    @Tag("proof")
     @Test
     void failsAtTheFirstAnswerThatNoOrderExplains() {
         int failures = 0;

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -271,6 +272,7 @@ class RecordTransportTest {
      * Some 200,000 inputs in all: random bytes, random bytes after a valid id, and frames with a few bytes changed, put in, left
      * out, or cut and joined. Each gives a message, which is written as it came, or a refusal, and nothing else.
      */
+    @Tag("proof")
     @ParameterizedTest
     @EnumSource
     void decodesOrRejectsAnyBytes(Transport.Kind kind) throws MalformedMessageException {

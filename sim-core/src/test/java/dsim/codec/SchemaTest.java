@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -477,6 +478,7 @@ class SchemaTest {
     }
 
     /** A grid of small numbers, as protocols are full of, in both components: no two alike. */
+    @Tag("proof")
     @Test
     void distinguishesSmallNumbers() {
         long distinct = Stream.iterate(0, i -> i + 1)

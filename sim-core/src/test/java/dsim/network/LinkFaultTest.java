@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -195,6 +196,7 @@ final class LinkFaultTest {
         assertEquals(0, network.affected(cut));
     }
 
+    @Tag("proof")
     @Test
     void leavesUnaffectedMessagesUnchangedWhenRemoved() {
         List<LinkFault> faults = List.of(

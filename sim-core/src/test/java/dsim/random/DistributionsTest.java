@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigInteger;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -285,6 +286,7 @@ class DistributionsTest {
     }
 
     /** Cells that grow narrower outwards, to beyond the tail's beginning at 3.654, on both sides. */
+    @Tag("proof")
     @Test
     void drawTheTailsOfTheGaussianDistribution() {
         double[] sample = sample(4_000_000, Distributions::gaussian);

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -106,6 +107,7 @@ class StreamKeyTest {
     }
 
     /** Of a million random numbers of 64 bits, two are equal once in 37 million such sets. */
+    @Tag("proof")
     @Test
     void differsByThreeNumbers() {
         StreamKey key = StreamKey.of(Seed.of(4), "identities");

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DigestTest {
@@ -76,6 +77,7 @@ final class DigestTest {
         }
     }
 
+    @Tag("proof")
     @Test
     void narrowsTheFirstDifferenceOfALongRunToAnInterval() {
         int steps = 1_000_000;

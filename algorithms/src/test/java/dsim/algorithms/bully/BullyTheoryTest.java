@@ -38,6 +38,7 @@ class BullyTheoryTest {
         return IntStream.rangeClosed(2, 64);
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("sizes")
     void matchesTheMeasuredCostAfterACrash(int n) {

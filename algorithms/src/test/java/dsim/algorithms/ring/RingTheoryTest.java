@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ class RingTheoryTest {
         return IntStream.rangeClosed(2, 64);
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("sizes")
     void matchesTheMeasuredCostForEachStarter(int n) {
@@ -50,6 +52,7 @@ class RingTheoryTest {
         }
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("sizes")
     void matchesTheMeasuredCostAfterACrash(int n) {

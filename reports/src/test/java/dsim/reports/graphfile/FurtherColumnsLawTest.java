@@ -13,6 +13,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import dsim.reports.stats.Tally;
+import dsim.testkit.Sampled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,17 +37,20 @@ class FurtherColumnsLawTest {
 
     private record Field(String name, IntFunction<Object> inRow) {}
 
+    @Tag("proof")
     @Test
     void neverReadsAnotherGraph() {
         assertTrue(refusedAmong(160, false) < 40);
     }
 
     /** The sides share no node, so most tables that do not begin with them are refused. */
+    @Tag("proof")
     @Test
     void neverReadsAnotherBipartiteGraph() {
         assertTrue(refusedAmong(160, true) < 120);
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(ints = {5, 30, 100, 300, 5000})
     void readsWeightedListsWithoutAHeader(int heaviest) {

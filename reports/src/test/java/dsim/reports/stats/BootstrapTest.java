@@ -39,6 +39,7 @@ class BootstrapTest {
     }
 
     /** Of samples of the law itself one in ten has a p below 0.1, give or take. */
+    @Tag("proof")
     @Test
     void hasUniformPValuesForPowerLawData() {
         int below = 0;

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DegreesTest {
@@ -59,6 +60,7 @@ class DegreesTest {
     }
 
     /** Chi-square against graphs that are really grown, over the frequent degrees. */
+    @Tag("proof")
     @Test
     void matchSimulatedGraphs() {
         for (boolean byPreference : new boolean[] {true, false}) {

@@ -164,6 +164,7 @@ class MeanIntervalTest {
     }
 
     /** An election takes 10 to 20 ms, and 1.5 s more if a message is lost. */
+    @Tag("proof")
     @ParameterizedTest
     @ValueSource(doubles = {0.002, 0.02, 0.1, 0.4})
     void coversTimesWithRareTimeouts(double lost) {

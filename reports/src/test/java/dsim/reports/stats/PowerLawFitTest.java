@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.random.Rng;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PowerLawFitTest {
@@ -87,6 +88,7 @@ class PowerLawFitTest {
         return largest;
     }
 
+    @Tag("proof")
     @Test
     void estimatesTheExponent() {
         int outside = 0;
@@ -162,6 +164,7 @@ class PowerLawFitTest {
         assertEquals(slowDistance(fit.law(), new double[] {6, 6, 8, 11, 40}), fit.distance(), 1e-12);
     }
 
+    @Tag("proof")
     @Test
     void fitsAMillionDistinctValues() {
         Rng rng = Samples.rng(3);

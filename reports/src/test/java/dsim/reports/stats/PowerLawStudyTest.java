@@ -38,6 +38,7 @@ class PowerLawStudyTest {
         assertTrue(called >= 7, called + " of 10 called a power law");
     }
 
+    @Tag("proof")
     @Test
     void findsNoPowerLawInUniformAttachment() {
         for (int nodes : new int[] {100, 1000, 5000}) {

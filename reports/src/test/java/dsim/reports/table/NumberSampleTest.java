@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,7 @@ class NumberSampleTest {
                 read("degree~3~#N/A~# Monday~7", null).summary());
     }
 
+    @Tag("proof")
     @Test
     void readsBackATableInDrawnForms() {
         for (int seed = 0; seed < 2000; seed++) {

@@ -305,6 +305,7 @@ class EventQueueTest {
         pair.drain();
     }
 
+    @Tag("proof")
     @Test
     void keepsTheOrderWhenItGrowsAndShrinks() {
         Pair pair = new Pair(150_000, KnownBits.ALL, rng(Seed.of(1)));

@@ -13,6 +13,7 @@ import dsim.algorithms.pricefeed.market.Ticker;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.testkit.Sampled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ class ExchangeBookTest {
     private final Map<Pair, Ticker> market = new LinkedHashMap<>();
     private double fee;
 
+    @Sampled
     @ParameterizedTest
     @EnumSource(ArbitrageConfig.Search.class)
     void agreesWithEnumerationAfterEveryUpdate(ArbitrageConfig.Search search) {

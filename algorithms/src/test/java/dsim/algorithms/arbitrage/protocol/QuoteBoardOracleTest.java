@@ -23,6 +23,7 @@ import org.jgrapht.Graph;
 import org.jgrapht.alg.cycle.JohnsonSimpleCycles;
 import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.SimpleDirectedGraph;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The board against an oracle that knows nothing of logarithms, potentials or bounds: JGraphT enumerates every simple cycle of the
@@ -78,6 +79,7 @@ class QuoteBoardOracleTest {
         }
     }
 
+    @Tag("proof")
     @SeededTest(seeds = 120)
     void matchesTheOracleForAStreamOfQuotes(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "stream"));

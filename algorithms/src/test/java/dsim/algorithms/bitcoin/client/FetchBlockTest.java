@@ -31,6 +31,7 @@ import dsim.algorithms.bitcoin.wire.BitcoinWire;
 import dsim.algorithms.bitcoin.wire.InventoryItem;
 import dsim.algorithms.bitcoin.wire.NetAddress;
 import dsim.random.Seed;
+import dsim.testkit.Sampled;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -332,6 +333,7 @@ class FetchBlockTest {
         return new Inv(ImmutableList.copyOf(items));
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("announcements")
     void acceptsOnlyHashesThatLinkToTheKnownChain(Function<InventoryItem[], ImmutableList<BitcoinMessage>> answer) {

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MinedBlocksTest {
 
+    @Tag("proof")
     @Test
     void passTheRulesThatAcceptTheBlocksOfBitcoinCore() {
         ImmutableList<Block> chain = ServedBlocks.REGTEST_EXTENDED.atLeastTo(10_000);

@@ -44,6 +44,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BitcoinWireTest {
@@ -289,6 +290,7 @@ class BitcoinWireTest {
         assertThrows(IllegalArgumentException.class, () -> Frames.frame(WIRE, "thirteenchars", ByteString.empty()));
     }
 
+    @Tag("proof")
     @SeededTest
     void decodesAnyBytes(Seed seed) {
         Rng random = new Rng(StreamKey.of(seed, "mutations"));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rings that the papers draw, and lookups in complete rings of which the exact path lengths are known. */
@@ -150,6 +151,7 @@ class MemberTest {
     }
 
     /** The figure of the papers: ½ · log2 N members are asked on average, the owner not counted. */
+    @Tag("proof")
     @Test
     void asksHalfOfTheLogarithmInARandomRing() {
         int bits = 30;

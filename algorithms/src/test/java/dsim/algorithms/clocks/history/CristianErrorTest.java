@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mean error of the answer with the shortest round trip of k. Two correct clocks, so each correction is an error. */
@@ -123,10 +124,17 @@ class CristianErrorTest {
     }
 
     @Test
-    void matchesTheoryForUniformDelays() {
+    void isASixthOfTheRangeOfUniformDelaysAfterOneTry() {
         Latency latency = Latency.uniform(Duration.ofMillis(10), Duration.ofMillis(70));
 
         assertEquals(60.0 / 6, measured(latency, 1), 0.15);
+    }
+
+    @Tag("proof")
+    @Test
+    void matchesTheoryForUniformDelays() {
+        Latency latency = Latency.uniform(Duration.ofMillis(10), Duration.ofMillis(70));
+
         assertEquals(60.0 / 6, measured(latency, 2), 0.15, "the better of two gains nothing");
         for (int tries : new int[] {4, 8, 16}) {
             assertEquals(
@@ -137,6 +145,7 @@ class CristianErrorTest {
         }
     }
 
+    @Tag("proof")
     @Test
     void matchesTheoryForExponentialDelays() {
         Latency latency = Latency.exponential(Duration.ofMillis(10), Duration.ofMillis(30));
@@ -157,6 +166,7 @@ class CristianErrorTest {
      * delays together are then at most 2 · bound above theirs: (2 · bound / width)² / 2 for uniform delays, and 1 − (1 + x)e^(−x)
      * with x = 2 · bound / mean for exponential ones.
      */
+    @Tag("proof")
     @Test
     void needsTheNumberOfAttemptsOfTheory() {
         Latency uniform = Latency.uniform(Duration.ofMillis(10), Duration.ofMillis(70));

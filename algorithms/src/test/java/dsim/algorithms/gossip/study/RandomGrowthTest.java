@@ -13,6 +13,7 @@ import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class RandomGrowthTest {
      * With two links, the share of peers with a degree of k or more is 6/(k(k + 1)). The discrete fit of that distribution from x_min = 10
      * up is 2.877.
      */
+    @Tag("proof")
     @Test
     void followsTheExactDistributionWithAMillionPeers() {
         OverlayGrowth growth = new OverlayGrowth(new Attachment(Attachment.Rule.PREFERENTIAL, 2, 0, 4), 1_000_000);

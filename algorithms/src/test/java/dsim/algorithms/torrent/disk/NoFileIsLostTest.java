@@ -13,6 +13,7 @@ import dsim.algorithms.torrent.protocol.StorageMessage.Open;
 import dsim.algorithms.torrent.protocol.StorageMessage.ReadBlock;
 import dsim.algorithms.torrent.protocol.StorageMessage.WriteBlock;
 import dsim.algorithms.torrent.protocol.Torrent;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ class NoFileIsLostTest {
         download(0);
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void inAnySequence(int seed) throws IOException {
