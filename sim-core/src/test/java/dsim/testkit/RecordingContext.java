@@ -66,6 +66,7 @@ public final class RecordingContext<M, T> implements Context<M, T> {
     private Optional<Object> persisted;
     private Duration uptime = Duration.ZERO;
     private Instant now = Instant.EPOCH;
+    private boolean hasOtherProcesses;
 
     /** A node at its first start, with its clock at the epoch. */
     public RecordingContext(Address self) {
@@ -125,6 +126,16 @@ public final class RecordingContext<M, T> implements Context<M, T> {
     /** Adjusts the clock of the node. */
     public void setNow(Instant now) {
         this.now = now;
+    }
+
+    /** Puts the node into a live group whose other nodes run in other processes. */
+    public void addOtherProcesses() {
+        hasOtherProcesses = true;
+    }
+
+    @Override
+    public boolean hasOtherProcesses() {
+        return hasOtherProcesses;
     }
 
     @Override

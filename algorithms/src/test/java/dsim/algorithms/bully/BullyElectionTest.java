@@ -5,6 +5,7 @@ import static dsim.algorithms.election.Processes.electorate;
 import static dsim.algorithms.election.Processes.p;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -39,7 +40,9 @@ import dsim.testkit.RecordingContext.Effect.TimerCancelled;
 import dsim.testkit.RecordingContext.Effect.TimerSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -511,5 +514,53 @@ class BullyElectionTest {
                 IllegalArgumentException.class,
                 () -> BullyElection.factory(electorate(5), config(InitialLeader.NONE))
                         .create(stranger));
+    }
+
+    @Test
+    void asksOtherProcessesForTheirLeaderAtStart() {
+        context.addOtherProcesses();
+
+        node.onStart();
+
+        assertEquals(Stream.of(1, 2, 4, 5).map(k -> new Sent(p(k), new Probe())).toList(), context.take(Sent.class));
+    }
+
+    @Test
+    void electsOnlyAfterARestartIfItIsToElectWhenLate() {
+        ElectionOptions ifLate =
+                new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, true, Optional.empty());
+        Bully.Config config = new Bully.Config(
+                ANSWER, COORDINATOR, Optional.of(PROBE), InitialLeader.NONE, ifLate, Bully.Config.Bug.NONE);
+
+        new BullyElection(THREE, electorate(5), config, context).onStart();
+        RecordingContext<BullyMessage, Timer> nextLife = context.afterCrash();
+        new BullyElection(THREE, electorate(5), config, nextLife).onStart();
+
+        assertEquals(List.of(), context.take(Sent.class));
+        assertTrue(nextLife.take().contains(new Noted(new ElectionStarted())));
+    }
+
+    @Test
+    void answersNoElectionOfAProcessThatIsUnlistedOrRanksTheNodesDifferently() {
+        startFollowingFive();
+        context.addOtherProcesses();
+
+        node.onMessage(p(9), new Election());
+        node.onMessage(p(4), new Election());
+
+        assertEquals(List.of(), context.take());
+    }
+
+    @Test
+    void announcesItselfToAProcessWithOtherIdentitiesAndDoesNotWaitForIt() {
+        startLeading();
+        context.addOtherProcesses();
+
+        node.onMessage(p(4), new Coordinator(ProcessId.of(9)));
+        assertEquals(List.of(new Sent(p(4), new Coordinator(THREE))), context.take(Sent.class));
+
+        node.onMessage(p(1), new StartElection());
+        node.onMessage(p(4), new Ok());
+        assertEquals(Map.of(Timer.ANSWER_TIMEOUT, ANSWER), context.timers());
     }
 }

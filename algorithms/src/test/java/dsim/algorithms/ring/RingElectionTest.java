@@ -5,6 +5,7 @@ import static dsim.algorithms.election.Processes.electorate;
 import static dsim.algorithms.election.Processes.p;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -16,6 +17,7 @@ import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.ElectionObservation.Joined;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
+import dsim.algorithms.election.ElectionOptions;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.ProcessId;
@@ -30,6 +32,7 @@ import dsim.algorithms.ring.RingMessage.Election;
 import dsim.algorithms.ring.RingMessage.Probe;
 import dsim.algorithms.ring.RingMessage.ProbeAnswer;
 import dsim.algorithms.ring.RingMessage.StartElection;
+import dsim.codec.Transport;
 import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect.Noted;
 import dsim.testkit.RecordingContext.Effect.Persisted;
@@ -40,6 +43,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -432,5 +436,64 @@ class RingElectionTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new RingElection(ProcessId.of(6), electorate(5), config(InitialLeader.NONE), stranger));
+    }
+
+    @Test
+    void asksOtherProcessesForTheirLeaderAtStart() {
+        context.addOtherProcesses();
+
+        node.onStart();
+
+        assertEquals(Stream.of(1, 2, 4, 5).map(k -> new Sent(p(k), new Probe())).toList(), context.take(Sent.class));
+    }
+
+    @Test
+    void electsOnlyAfterARestartIfItIsToElectWhenLate() {
+        ElectionOptions ifLate =
+                new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, true, Optional.empty());
+        Ring.Config config = new Ring.Config(
+                ANSWER, COORDINATOR, Optional.of(PROBE), InitialLeader.NONE, ifLate, Ring.Config.Bug.NONE);
+
+        new RingElection(THREE, electorate(5), config, context).onStart();
+        RecordingContext<RingMessage, Timer> nextLife = context.afterCrash();
+        new RingElection(THREE, electorate(5), config, nextLife).onStart();
+
+        assertEquals(List.of(), context.take(Sent.class));
+        assertTrue(nextLife.take().contains(new Noted(new ElectionStarted())));
+    }
+
+    @Test
+    void electsAgainIfAHigherNodeHasReturnedSinceItsVote() {
+        startFollowingFive();
+        node.onMessage(p(2), new Election(OF_ONE, ids(1, 2)));
+        node.onMessage(p(2), new Election(new Lap(FIVE, 1), ids(5, 1, 2)));
+
+        node.onMessage(p(2), new Coordinator(OF_ONE.announcement(), ids(1, 2, 3, 4)));
+
+        assertEquals(
+                List.of(new Noted(new LeaderLost(FIVE)), new Noted(new ElectionStarted())), context.take(Noted.class));
+    }
+
+    @Test
+    void acceptsTheWinnerOfItsLapIfTheHigherNodeWasLastHeardBeforeThatLap() {
+        startFollowingFive();
+        node.onMessage(p(2), new Election(new Lap(FIVE, 1), ids(5, 1, 2)));
+        node.onMessage(p(1), new StartElection());
+        context.take();
+
+        node.onMessage(p(2), new Election(OWN, ids(3, 4, 1, 2)));
+
+        assertEquals(List.of(new Noted(new AcceptedLeader(ProcessId.of(4)))), context.take(Noted.class));
+    }
+
+    @Test
+    void forwardsNoLapThatListsAnUnknownNode() {
+        startFollowingFive();
+        context.addOtherProcesses();
+
+        node.onMessage(p(2), new Election(OF_ONE, ids(1, 9, 2)));
+        node.onMessage(p(2), new Coordinator(OF_ONE.announcement(), ids(1, 9, 2, 3)));
+
+        assertEquals(List.of(), context.take(Sent.class));
     }
 }

@@ -45,4 +45,19 @@ class UppercaseServerTest {
                         new Closed(SECOND_CLIENT)),
                 context.take());
     }
+
+    @Test
+    void doesNotDelayItsFirstAnswerWhenASecondClientArrives() {
+        RecordingContext<Text, Timer> context = new RecordingContext<>(Address.of("server", 1));
+        UppercaseServer server = new UppercaseServer(
+                new GroupContext<>(
+                        "server", new ServerConfig(Protocol.TCP, SECOND), ImmutableMap.of(), ImmutableMap.of()),
+                context);
+        server.onMessage(FIRST, Text.of("a"));
+        context.passTime(Duration.ofMillis(400));
+
+        server.onMessage(SECOND_CLIENT, Text.of("b"));
+
+        assertEquals(ImmutableMap.of(Timer.DONE, Duration.ofMillis(600)), context.timers());
+    }
 }

@@ -10,6 +10,7 @@ import dsim.algorithms.arbitrage.protocol.ArbitrageConfig.Clock;
 import dsim.algorithms.arbitrage.protocol.ArbitrageDetector.Timer;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
+import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.FeedAhead;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.FeedResumed;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.FeedSilent;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.QuotesReceived;
@@ -41,6 +42,10 @@ class ArbitrageDetectorTest {
     private ArbitrageDetector detector = detector(Clock.OWN);
 
     private ArbitrageDetector detector(Clock clock) {
+        return detector(clock, Optional.empty(), false);
+    }
+
+    private ArbitrageDetector detector(Clock clock, Optional<Duration> warnAhead, boolean backsOff) {
         return new ArbitrageDetector(
                 new ArbitrageConfig(
                         Optional.of(FEED),
@@ -52,8 +57,8 @@ class ArbitrageDetectorTest {
                         QuoteBoardTest.RULES,
                         clock,
                         ArbitrageConfig.Search.INCREMENTAL,
-                        Optional.empty(),
-                        false,
+                        warnAhead,
+                        backsOff,
                         true),
                 context);
     }
@@ -213,5 +218,45 @@ class ArbitrageDetectorTest {
         detector.onMessage(OTHER_PORT, quotes(Quote.LATEST));
 
         assertEquals(Duration.ofHours(1).plusNanos(1), context.timers().get(Timer.QUOTE_EXPIRY));
+    }
+
+    @Test
+    void measuresASilenceFromTheLatestQuotes() {
+        detector.onStart();
+        context.passTime(Duration.ofSeconds(2));
+
+        detector.onMessage(OTHER_PORT, quotes(2_000_000));
+
+        assertEquals(SILENCE, context.timers().get(Timer.SILENCE_TIMEOUT));
+    }
+
+    @Test
+    void backsOffByDoublingUpToTheIntervalOfRenewals() {
+        detector = detector(Clock.OWN, Optional.empty(), true);
+        detector.onStart();
+
+        for (int seconds : new int[] {6, 12, 24, 48, 96, 192, 384, 540, 540}) {
+            detector.onTimer(context.runOut(Timer.SILENCE_TIMEOUT));
+            assertEquals(Duration.ofSeconds(seconds), context.timers().get(Timer.SILENCE_TIMEOUT));
+        }
+    }
+
+    @Test
+    void warnsIfTheMedianTimestampIsFurtherAheadThanTheLimit() {
+        detector = detector(Clock.OWN, Optional.of(Duration.ofSeconds(1)), false);
+        context.setNow(Instant.ofEpochSecond(10));
+        detector.onStart();
+
+        detector.onMessage(OTHER_PORT, quotes(11_000_000));
+        detector.onMessage(
+                OTHER_PORT,
+                Quotes.of(ImmutableList.of(
+                        quote(99_000_000, "USD", "CHF", 1),
+                        quote(10_000_000, "USD", "JPY", 100),
+                        quote(12_000_000, "USD", "CAD", 1))));
+
+        assertEquals(
+                List.of(new FeedAhead(2000)),
+                notes().stream().filter(FeedAhead.class::isInstance).toList());
     }
 }

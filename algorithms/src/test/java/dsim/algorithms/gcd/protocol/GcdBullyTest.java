@@ -12,9 +12,11 @@ import dsim.algorithm.Range;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.LeaderLost;
+import dsim.algorithms.election.ElectionObservation.Withdrew;
 import dsim.algorithms.election.IdOrder;
 import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdBully.Timer;
+import dsim.algorithms.gcd.protocol.GcdObservation.FailureFeigned;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdUnreachable;
 import dsim.algorithms.gcd.protocol.GroupMessage.Coordinator;
 import dsim.algorithms.gcd.protocol.GroupMessage.Election;
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -618,5 +621,61 @@ public class GcdBullyTest {
         assertEquals(10_000, upMillis.getMax(), 100);
         assertEquals(1000, downMillis.getMin(), 30);
         assertEquals(4000, downMillis.getMax(), 30);
+    }
+
+    @Test
+    void abandonsItsElectionWhenItFeignsAFailure() {
+        GcdBully member = new GcdBully(SELF, config(IdOrder.LARGEST, true), context);
+        member.onStart();
+        member.onMessage(GCD, new Members(GROUP));
+        context.take();
+
+        member.onTimer(context.runOut(Timer.FAILURE));
+
+        assertEquals(Set.of(Timer.RECOVERY), context.timers().keySet());
+        assertEquals(
+                ImmutableList.of(new FailureFeigned(context.timers().get(Timer.RECOVERY)), new Withdrew()), noted());
+    }
+
+    @Test
+    void closesTheConnectionOfARequest() {
+        follower().onMessage(CALLER, new Hello());
+
+        assertEquals(ImmutableList.of(new Closed(CALLER)), context.take(Closed.class));
+    }
+
+    @Test
+    void retriesAfterTheGcdHasStayedSilent() {
+        started(IdOrder.LARGEST).onTimer(context.runOut(Timer.GCD_TIMEOUT));
+
+        assertEquals(ImmutableMap.of(Timer.NEXT_JOIN, Duration.ofSeconds(1)), context.timers());
+    }
+
+    private GcdBully followerOfALeaderWithoutAddress() {
+        GcdBully member = started(IdOrder.LARGEST);
+        member.onMessage(GCD, new Members(ImmutableMap.of(LOW, at(1), SELF, at(2))));
+        member.onMessage(CALLER, announced(HIGH));
+        member.onTimer(context.runOut(Timer.GRACE_PERIOD));
+        context.take();
+        return member;
+    }
+
+    @Test
+    void looksUpItsLeaderBeforeAProbeWithoutHoldingAnElection() {
+        GcdBully member = followerOfALeaderWithoutAddress();
+
+        member.onTimer(context.runOut(Timer.NEXT_PROBE));
+        member.onMessage(GCD, new Members(GROUP));
+
+        assertEquals(ImmutableList.of(new Sent(GCD, new Join(SELF, at(2))), new Sent(at(3), new Probe())), sent());
+    }
+
+    @Test
+    void looksUpItsLeaderBeforeAnElectionInsteadOfWinningIt() {
+        GcdBully member = followerOfALeaderWithoutAddress();
+
+        member.onMessage(CALLER, announced(LOW));
+
+        assertEquals(ImmutableList.of(new Sent(GCD, new Join(SELF, at(2)))), sent());
     }
 }

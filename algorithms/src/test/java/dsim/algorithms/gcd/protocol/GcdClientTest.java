@@ -18,9 +18,11 @@ import dsim.algorithms.gcd.protocol.GroupMessage.Hello;
 import dsim.algorithms.gcd.protocol.GroupMessage.ListRequest;
 import dsim.algorithms.gcd.protocol.GroupMessage.Reply;
 import dsim.testkit.RecordingContext;
+import dsim.testkit.RecordingContext.Effect.Closed;
 import dsim.testkit.RecordingContext.Effect.Noted;
 import dsim.testkit.RecordingContext.Effect.Sent;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The client of lab 1 without a network: the messages that it sends, and its observations. */
@@ -103,5 +105,25 @@ class GcdClientTest {
         client.onTimer(context.runOut(new Timer.GcdTimeout()));
 
         assertEquals(ImmutableList.of(new GcdUnreachable("no answer within 5000 ms"), new Finished()), noted());
+    }
+
+    @Test
+    void leavesNoConnectionAndNoTimerAfterTheLastAnswer() {
+        listed(ONE);
+
+        client.onMessage(ONE, new Reply("hi", true));
+
+        assertEquals(ImmutableList.of(new Closed(GCD), new Closed(ONE)), context.take(Closed.class));
+        assertEquals(Map.of(), context.timers());
+    }
+
+    @Test
+    void finishesAtOnceIfTheGcdRefusesTheConnection() {
+        client.onStart();
+
+        client.onDisconnect(GCD, DisconnectReason.REFUSED);
+
+        assertEquals(ImmutableList.of(new GcdUnreachable("refused"), new Finished()), noted());
+        assertEquals(Map.of(), context.timers());
     }
 }

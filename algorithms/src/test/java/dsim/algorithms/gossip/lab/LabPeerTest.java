@@ -1,6 +1,7 @@
 package dsim.algorithms.gossip.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -14,7 +15,9 @@ import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.algorithms.gossip.protocol.Bootstrap;
 import dsim.algorithms.gossip.protocol.FailureDetection;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
+import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipWorkload;
+import dsim.algorithms.gossip.protocol.PeerId;
 import dsim.algorithms.gossip.wire.Dialect;
 import dsim.algorithms.gossip.wire.LabMessage;
 import dsim.algorithms.gossip.wire.LabMessage.Accept;
@@ -213,5 +216,47 @@ class LabPeerTest {
         newcomer.onMessage(at(6004), new Accept(FORM));
         newcomer.onDisconnect(at(6003), DisconnectReason.REFUSED);
         assertEquals(ImmutableSet.of(at(6002)), receivers(Connect.class));
+    }
+
+    @Test
+    void originatesExactlyTheConfiguredNumberOfMessages() {
+        context.take();
+        LabPeer talker = peer(Attachment.Rule.EVERYBODY, 2);
+        talker.onStart();
+        receivers(Register.class)
+                .forEach(seed -> talker.onMessage(seed, new PeerList(FORM, ImmutableList.of(), false)));
+        talker.onMessage(at(40000), new Connect(FORM, FRIEND));
+
+        for (int i = 0; i < 2; i++) {
+            talker.onTimer(context.runOut(Timer.NEXT_MESSAGE));
+            assertEquals(ImmutableSet.of(FRIEND), receivers(Gossip.class));
+        }
+
+        assertEquals(ImmutableSet.of(Timer.LIVENESS_CHECK), context.timers().keySet());
+    }
+
+    @Test
+    void originatesNothingWithoutAWorkloadButRepliesToLivenessRequests() {
+        join();
+
+        peer.onMessage(at(40000), new LivenessRequest(FORM, "1.000000", FRIEND));
+
+        assertEquals(ImmutableSet.of(at(40000)), receivers(LivenessReply.class));
+        assertEquals(ImmutableSet.of(Timer.LIVENESS_CHECK), context.timers().keySet());
+    }
+
+    @Test
+    void forgetsTheNeighbourThatItHasReportedDead() {
+        join();
+        for (int i = 0; i < 3; i++) {
+            checkLiveness();
+            peer.onDisconnect(FRIEND, DisconnectReason.REFUSED);
+            endOfLivenessCheck();
+        }
+        assertTrue(context.take().contains(new Noted(new GossipObservation.DeclaredDead(new PeerId(FRIEND, 0)))));
+
+        checkLiveness();
+
+        assertEquals(ImmutableSet.of(), receivers(LivenessRequest.class));
     }
 }

@@ -8,10 +8,12 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.actor.Blob;
 import dsim.actor.ByteString;
+import dsim.actor.DisconnectReason;
 import dsim.actor.Storage;
 import dsim.algorithms.torrent.protocol.PeerMessage.Choke;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.Interested;
+import dsim.algorithms.torrent.protocol.PeerMessage.NotInterested;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
 import dsim.algorithms.torrent.protocol.PeerMessage.Unchoke;
@@ -105,5 +107,30 @@ class ChokingTest {
         Set<Address> chosen = rechoke();
 
         assertTrue(chosen.containsAll(NEIGHBOURS.subList(4, 8)), chosen.toString());
+    }
+
+    @Test
+    void ranksSendersByTheLastTwentySeconds() {
+        start(NO_PIECE);
+        List<Address> early = NEIGHBOURS.subList(0, 4);
+        List<Address> late = NEIGHBOURS.subList(4, 8);
+        receiveFrom(early, 10_000);
+        rechoke();
+        receiveFrom(late, 100);
+
+        assertTrue(rechoke().containsAll(early));
+        assertTrue(rechoke().containsAll(late));
+    }
+
+    @Test
+    void givesAFreeSlotToAnotherNeighbourAtOnce() {
+        start(ALL_PIECES);
+        assertEquals(Set.copyOf(NEIGHBOURS.subList(0, 5)), unchoked());
+
+        peer.onMessage(NEIGHBOURS.get(0), new NotInterested());
+        assertEquals(6, unchoked().size());
+
+        peer.onDisconnect(NEIGHBOURS.get(1), DisconnectReason.CLOSED);
+        assertEquals(7, unchoked().size());
     }
 }

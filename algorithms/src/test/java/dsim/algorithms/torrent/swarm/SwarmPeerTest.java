@@ -15,6 +15,7 @@ import dsim.algorithms.torrent.protocol.PeerMessage.Choke;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.Have;
 import dsim.algorithms.torrent.protocol.PeerMessage.Interested;
+import dsim.algorithms.torrent.protocol.PeerMessage.KeepAlive;
 import dsim.algorithms.torrent.protocol.PeerMessage.NotInterested;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
@@ -36,6 +37,7 @@ import dsim.testkit.RecordingContext.Effect.Sent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -283,5 +285,176 @@ class SwarmPeerTest {
         strict.onMessage(Storage.ADDRESS, new PieceStored(2, true));
 
         assertEquals(List.of(new NotInterested(), new Have(2)), sentTo(A));
+    }
+
+    private void connect(Address from, String bits) {
+        peer.onMessage(from, handshake(from));
+        peer.onMessage(from, new Bitfield(ByteString.ofHex(bits)));
+        context.take();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, 1", "40, 0"})
+    void requestsTheRarestPieceOfTheConnectedPeersFirst(String bitsOfB, int rarest) {
+        start("20");
+        connect(A, "c0");
+        connect(B, bitsOfB);
+        for (Address gone : List.of(Address.of("c", 6881), Address.of("d", 6881))) {
+            connect(gone, "00");
+            peer.onMessage(gone, new Have(rarest));
+            peer.onDisconnect(gone, DisconnectReason.CLOSED);
+        }
+
+        peer.onMessage(A, new Unchoke());
+
+        assertEquals(List.of(new Request(rarest, 0, BLOCK), new Request(rarest, BLOCK, BLOCK)), sentTo(A));
+    }
+
+    @Test
+    void keepsItsPipelineOfTwoRequestsFull() {
+        start("00");
+        connect(A, "00");
+        peer.onMessage(A, new Unchoke());
+
+        peer.onMessage(A, new Have(0));
+        peer.onMessage(A, new Have(1));
+        assertEquals(List.of(new Interested(), new Request(0, 0, BLOCK), new Request(0, BLOCK, BLOCK)), sentTo(A));
+
+        peer.onMessage(A, new Piece(0, 0, blob(BLOCK)));
+        assertEquals(List.of(new Request(1, 0, BLOCK)), sentTo(A));
+    }
+
+    @Test
+    void bansOnlyTheSenderOfACorruptPiece() {
+        start("00");
+        connect(A, "20");
+        connect(B, "20");
+        peer.onMessage(A, new Unchoke());
+        peer.onMessage(A, new Piece(2, 0, blob(100)));
+
+        peer.onMessage(Storage.ADDRESS, new PieceStored(2, false));
+        assertEquals(List.of(new Closed(A)), context.take(Closed.class));
+
+        peer.onMessage(A, handshake(A));
+        assertEquals(List.of(new Closed(A)), context.take());
+    }
+
+    private void finishDownloadFromA() {
+        start("c0");
+        connect(A, "e0");
+        connect(B, "00");
+        peer.onMessage(A, new Unchoke());
+        peer.onMessage(A, new Piece(2, 0, blob(100)));
+        peer.onMessage(Storage.ADDRESS, new PieceStored(2, true));
+    }
+
+    @Test
+    void tellsTheTrackerWhenItIsComplete() {
+        finishDownloadFromA();
+
+        Announce announce = (Announce) sentTo(Peers.TRACKER).get(0);
+        assertEquals(TrackerMessage.Event.COMPLETED, announce.event());
+        assertEquals(100, announce.downloaded());
+        assertEquals(0, announce.left());
+        assertEquals(20, announce.peerId().size());
+    }
+
+    @Test
+    void partsFromOtherSeedersWhenItIsComplete() {
+        finishDownloadFromA();
+        assertEquals(List.of(new Closed(Peers.TRACKER), new Closed(A)), context.take(Closed.class));
+
+        peer.onMessage(B, new Bitfield(ByteString.ofHex("e0")));
+
+        assertEquals(List.of(new Closed(B)), context.take());
+    }
+
+    @Test
+    void closesASecondConnectionOfTheSamePeer() {
+        start("00");
+        connect(A, "00");
+        Address otherPort = Address.of("a", 40000);
+
+        peer.onMessage(otherPort, handshake(A));
+
+        assertEquals(List.of(new Closed(otherPort)), context.take(Closed.class));
+    }
+
+    @Test
+    void closesConnectionsThatOfferPiecesBeyondTheEnd() {
+        start("00");
+        connect(A, "00");
+        connect(B, "00");
+
+        peer.onMessage(A, new Have(3));
+        peer.onMessage(B, new Bitfield(ByteString.ofHex("ffff")));
+
+        assertEquals(List.of(new Closed(A), new Closed(B)), context.take());
+    }
+
+    private void rechokeUntil(int second) {
+        while (context.uptime().toSeconds() < second) {
+            peer.onTimer(context.runOut(Timer.RECHOKE));
+        }
+    }
+
+    @Test
+    void sendsAKeepAliveAfterNinetySilentSeconds() {
+        start("00");
+        connect(A, "00");
+
+        rechokeUntil(80);
+        assertEquals(List.of(), sentTo(A));
+
+        rechokeUntil(90);
+        assertEquals(List.of(new KeepAlive()), sentTo(A));
+    }
+
+    @Test
+    void requestsElsewhereAfterMoreThanAMinuteWithoutABlock() {
+        start("00");
+        connect(A, "80");
+        peer.onMessage(A, new Unchoke());
+        rechokeUntil(50);
+        connect(B, "80");
+        peer.onMessage(B, new Unchoke());
+        context.take();
+
+        rechokeUntil(60);
+        assertEquals(List.of(), sentTo(B));
+
+        rechokeUntil(70);
+        assertEquals(List.of(new Request(0, BLOCK, BLOCK)), sentTo(B));
+    }
+
+    /** At 8 kbit/s, 500 bytes take half a second. */
+    @Test
+    void pacesItsUploadsAndSkipsACancelledBlock() {
+        SwarmPeer slow = new SwarmPeer(Peers.with(Selection.RAREST, false, true, Optional.of(8000L)), TORRENT, context);
+        slow.onStart();
+        slow.onMessage(Storage.ADDRESS, new Opened(ByteString.ofHex("e0")));
+        slow.onMessage(A, handshake(A));
+        slow.onMessage(A, new Interested());
+        context.take();
+
+        slow.onMessage(A, new Request(0, 0, 500));
+        slow.onMessage(A, new Request(1, 0, 500));
+        slow.onMessage(A, new Request(2, 0, 100));
+        slow.onMessage(A, new Cancel(1, 0, 500));
+        slow.onTimer(context.runOut(Timer.UPLOAD));
+
+        assertEquals(Duration.ofMillis(500), context.uptime());
+        assertEquals(List.of(new ReadBlock(0, 0, 500), new ReadBlock(2, 0, 100)), sentTo(Storage.ADDRESS));
+    }
+
+    @Test
+    void closesItsConnectionsAndStopsItsTimersWhenItLeaves() {
+        start("e0");
+        connect(A, "00");
+
+        peer.onTimer(Timer.LEAVE);
+
+        assertEquals(List.of(new Closed(Peers.TRACKER), new Closed(A)), context.take(Closed.class));
+        assertEquals(Map.of(), context.timers());
     }
 }
