@@ -175,6 +175,7 @@ class SimTestTest {
         assertEquals(List.of(1L, 2L, 3L), SEEN);
     }
 
+    @Tag("proof")
     @Test
     void failsOnlyTheWrongAlgorithmInAStorm() {
         String failure = failure("forgetsItsVoteInAStorm");

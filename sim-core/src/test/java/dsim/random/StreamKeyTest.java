@@ -146,6 +146,7 @@ class StreamKeyTest {
         assertAvalanche((x, sample) -> key.at(3, sample, x));
     }
 
+    @Tag("proof")
     @Test
     void dependsOnEachBitOfTheSeedAndTheKey() {
         assertAvalanche((x, sample) -> StreamKey.of(Seed.of(x), "seed").at(sample));

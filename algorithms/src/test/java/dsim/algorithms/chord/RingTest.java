@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rings in the simulator, against the figures of the papers. */
@@ -167,6 +168,7 @@ class RingTest {
     }
 
     /** The number of keys of a node is geometric: of 100 nodes one has 4.6 times the mean. */
+    @Tag("proof")
     @Test
     void spreadsKeysGeometrically() {
         int nodes = 2000;

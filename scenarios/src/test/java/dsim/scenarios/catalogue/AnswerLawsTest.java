@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +73,7 @@ class AnswerLawsTest {
                                 25_000)));
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("smallLabs")
     void showsEveryAddedFault(Lab lab) {

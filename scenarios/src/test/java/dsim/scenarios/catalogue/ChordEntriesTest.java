@@ -78,6 +78,7 @@ class ChordEntriesTest {
                         .toList());
     }
 
+    @Tag("proof")
     @SeededTest(
             seeds = 50,
             pinned = {12, 124})

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class ChordIdentifiersTest {
     }
 
     /** Random rings of 8 have a mean of 1.14 and a deviation of 0.11. */
+    @Tag("proof")
     @Test
     void seedsSampleRandomRings() {
         Scenario scenario = ring(8, "identifiers: random, lookup-every: 1s", "");

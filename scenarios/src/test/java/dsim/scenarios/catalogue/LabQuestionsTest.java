@@ -130,6 +130,7 @@ class LabQuestionsTest {
     }
 
     /** This partition is so short that only the neighbours of peer5 miss three replies. */
+    @Tag("proof")
     @Test
     void aRestartedPeerCanBeFalselyDeclaredDead() {
         assertEquals(

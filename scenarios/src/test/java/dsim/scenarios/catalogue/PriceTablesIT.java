@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ class PriceTablesIT {
                 IntStream.of(1, 14).mapToObj(seed -> Arguments.of(150, seed)));
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("small")
     void aSmallTableHasOneAnswer(int currencies, int seed) throws IOException {
@@ -73,7 +75,8 @@ class PriceTablesIT {
         try (Running feed = start("serve pricefeed --port 0 --set script=prices.csv");
                 Running detector = start("live arbitrage 127.0.0.1:" + feed.port() + " --search " + search
                         + " --max-age 5min --silence-after 5min --record live.rec --json")) {
-            detector.records(directory.resolve("live.rec"), "(?s)(?>.*?QuotesReceived){" + datagrams + "}");
+            // Without the anchor, a search that fails starts again at every character of the recording.
+            detector.records(directory.resolve("live.rec"), "(?s)^(?>.*?QuotesReceived){" + datagrams + "}");
 
             assertAnswers(
                     table, List.of(JsonMapper.shared().readTree(detector.stop().out()), json("replay live.rec")));
@@ -85,6 +88,7 @@ class PriceTablesIT {
     }
 
     /** Each table needs several datagrams, and arrives while the prices of the previous table are in effect. */
+    @Sampled
     @ParameterizedTest
     @MethodSource("kinds")
     void aSeriesOfTablesShowsOnlyTheOpportunitiesOfEachTable(int kind) throws IOException {

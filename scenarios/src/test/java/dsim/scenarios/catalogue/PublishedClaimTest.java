@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -89,6 +90,7 @@ class PublishedClaimTest {
         return sum / weight;
     }
 
+    @Tag("proof")
     @Test
     void holdsForNoGraphWithFourVertices() {
         TreeSet<Double> distances = new TreeSet<>();

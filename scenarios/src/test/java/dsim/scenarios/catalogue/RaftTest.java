@@ -8,6 +8,7 @@ import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.testkit.SeededTest;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +44,8 @@ class RaftTest {
         assertEquals(run.roles().get(0).atNanos() / 1e9 + 7, leaderless(run), 1e-9);
     }
 
-    @Test
-    void answersAreLinearizableUnderAllFaults() {
+    @SeededTest(seeds = 100)
+    void answersAreLinearizableUnderAllFaults(Seed seed) {
         Scenario scenario = Scenario.parse("""
                 stop: {at: 5s}
                 network: {latency: 2ms..40ms, order: any, duplicate: 10%}
@@ -56,10 +57,8 @@ class RaftTest {
                 expect: [{linearizable: map}, {always: logs-agree}, {metric: requests.done, min: 10}]
                 """);
 
-        for (int seed = 1; seed <= 100; seed++) {
-            RunResult run = ScenarioRun.evaluate(scenario.withSeed(Seed.of(seed)));
+        RunResult run = ScenarioRun.evaluate(scenario.withSeed(seed));
 
-            assertNotEquals(Status.FAIL, run.outcome(), "seed " + seed + ": " + run.verdicts());
-        }
+        assertNotEquals(Status.FAIL, run.outcome(), "seed " + seed + ": " + run.verdicts());
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
@@ -14,6 +15,7 @@ class AlphaSeedsTest {
     @TempDir
     private Path directory;
 
+    @Tag("proof")
     @Test
     void theDefaultAgreesWithOtherSeeds() {
         assertEquals(median(" --seeds 1001..1100"), median(""), 0.2);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ObjectArrays;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ class EdgeColumnsTest {
     private Path directory;
 
     /** In the layout of a row, U and V are the ends, N is its number, T a time that repeats, W a weight, R a rating, and K a key. */
+    @Sampled
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -9,6 +9,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.MoreCollectors;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +68,7 @@ class ElectionsUnderLossTest {
     }
 
     /** Among 3 nodes, Bully needs 2 announcements. Chang–Roberts needs the hops to the highest node, a lap of 3, and 2 announcements. */
+    @Tag("proof")
     @ParameterizedTest
     @CsvSource({"highest, Bully, 2", "highest, Chang–Roberts, 5", "lowest, Chang–Roberts, 7"})
     void agreesOnlyIfEachNeededMessageArrives(String starter, String algorithm, int needed) {
@@ -112,6 +115,7 @@ class ElectionsUnderLossTest {
                         .contains("Chang–Roberts"));
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Bully         | nodes.p.params.probe-every=never
@@ -175,6 +179,7 @@ class ElectionsUnderLossTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({"0, bully", "1, ring", "2, chang-roberts"})
     void namesARunThatFailsOnlyBecauseOfTheLoss(int position, String algorithm) {
@@ -210,6 +215,7 @@ class ElectionsUnderLossTest {
         assertEquals(value(report, "Bully", "messages"), value(report, "Bully", "totalMessages"));
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(
             strings = {"0%,5%,20% --sizes 2", "0.5%,5%,12.5% --sizes 12", "5%,20% --sizes 4", "0%,50%,100% --sizes 3"})

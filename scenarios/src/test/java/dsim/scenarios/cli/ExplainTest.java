@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ExplainTest {
     @TempDir
     private Path directory;
 
+    @Tag("proof")
     @Test
     void knowsEveryKeyOfAScenario() {
         Shell shell = Shell.in(directory);

@@ -137,6 +137,7 @@ class ExploreCommandTest {
                 .toArray(String[]::new));
     }
 
+    @Tag("proof")
     @Test
     void reportsTheSameForAnyNumberOfJobs() {
         assertEquals(

@@ -11,6 +11,7 @@ import dsim.reports.stats.Summary;
 import dsim.reports.stats.Tally;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,6 +135,7 @@ class OneAlphaTest {
         assertFalse(overlay.hasNonNull("alpha"));
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({"preferential, 60", "preferential, 8", "uniform, 20", "top-half, 15"})
     void printsAndStoresTheQuotedAlphaOfARun(String rule, int peers) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -108,6 +109,7 @@ class PowerLawCommandTest {
         assertFalse(fitted.get("summary").asString().contains("power law"), fitted.toString());
     }
 
+    @Tag("proof")
     @Test
     void isDeterministicForAnyNumberOfThreads() throws IOException {
         write("some.txt", "1 1 1 2 2 3 1 1 5 8 13 1 2 1 1 4 3 2 1 1 9 30");

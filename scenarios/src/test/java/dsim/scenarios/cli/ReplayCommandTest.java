@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,6 +203,7 @@ class ReplayCommandTest {
     }
 
     /** Prose, white space and the time that the run took included. */
+    @Tag("proof")
     @Test
     void detectsAChangeOfAnyByte() throws IOException {
         byte[] whole = Files.readAllBytes(record);

@@ -8,6 +8,7 @@ import com.google.common.collect.Multiset;
 import dsim.junit.SimTest;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ class SameVerdictIT {
     }
 
     /** The nodes decide after 2 s and send nothing. So a loss always misses, and a crashed node restarts too late to decide. */
+    @Sampled
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         # nodes | decision | random faults | planned fault | hunt and grade | sweep and @SimTest

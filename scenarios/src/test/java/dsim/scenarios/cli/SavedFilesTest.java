@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +199,7 @@ class SavedFilesTest {
     }
 
     /** Fuzzing: {@code -Dfuzz.texts=N} tries more. */
+    @Tag("proof")
     @Test
     void readsOrRefusesAnyScenario() {
         List<String> pieces = Splitter.on('~')

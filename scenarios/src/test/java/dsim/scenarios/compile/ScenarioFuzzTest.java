@@ -130,6 +130,7 @@ class ScenarioFuzzTest {
         return mutant.toString();
     }
 
+    @Tag("proof")
     @SeededTest(seeds = 1500)
     void reportsErrorsOfMutatedFiles(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "mutant"));
@@ -140,6 +141,7 @@ class ScenarioFuzzTest {
         assertSound(reading);
     }
 
+    @Tag("proof")
     @SeededTest(seeds = 500)
     void reportsMisplacedValues(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "exchange"));

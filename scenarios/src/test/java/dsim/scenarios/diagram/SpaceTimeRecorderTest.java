@@ -86,6 +86,7 @@ class SpaceTimeRecorderTest {
                         .toList());
     }
 
+    @Tag("proof")
     @Test
     void samplesLongRunsEvenly() {
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated();

@@ -21,6 +21,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.testkit.Sampled;
 import dsim.trace.TraceEvent;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -143,6 +144,7 @@ class SearchTest {
         assertEquals(List.of(1L, 8L, 24L, 32L, 16L, 0L), runs(four)); // C(4,k) 2^k
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({"3, 5, 6", "4, 12, 24", "5, 27, 120"}) // n, 2^n - n, n!
     void reachesAllPermutationsOnlyWithEarlyEnds(int senders, int without, int with) {
@@ -178,6 +180,7 @@ class SearchTest {
         assertTrue(String.valueOf(refusal.getMessage()).contains("two runs with the same seed differ"));
     }
 
+    @Tag("proof")
     @Test
     void findsOneOrderOnAFifoRing() {
         Exploration ring = exploration(scenario("run: chang-roberts, count: 3, identity: [3, 2, 1]"), false, Kind.LATE);
@@ -216,6 +219,7 @@ class SearchTest {
         assertEquals(2, late.metrics().get("messages.delivered").value().orElseThrow());
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(
             strings = {

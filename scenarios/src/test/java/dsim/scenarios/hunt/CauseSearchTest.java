@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -50,6 +51,7 @@ class CauseSearchTest {
         assertEquals(List.of("crash student1"), faults(run, "others"));
     }
 
+    @Tag("proof")
     @Test
     void namesAChangedLatencyOnlyIfTheCheckPassesWithoutIt() {
         String lossy = "run bitcoin-lab --seed 666 --loss 20%";

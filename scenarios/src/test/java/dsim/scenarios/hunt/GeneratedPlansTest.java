@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class GeneratedPlansTest {
         assertEquals(1, said.exitCode(), yaml + said.out() + said.err());
     }
 
+    @Tag("proof")
     @Test
     void aDeadlineThatIsMissedWithAnySeedFailsAHuntWithAStorm() throws IOException {
         for (Plan plan : failingPlans()) {
@@ -133,6 +135,7 @@ class GeneratedPlansTest {
         }
     }
 
+    @Tag("proof")
     @Test
     void aCrashWithADurationGetsTheVerdictOfACrashWithARestart() {
         Set<Status> seen = EnumSet.noneOf(Status.class);

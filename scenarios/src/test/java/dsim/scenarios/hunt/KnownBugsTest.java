@@ -17,6 +17,7 @@ import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.yaml.Tree;
+import dsim.testkit.Sampled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,7 @@ class KnownBugsTest {
         return search.result().firstFailing();
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "bully-bug-no-repeat, p, 46",

@@ -14,6 +14,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunEvaluator;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.testkit.Sampled;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +169,7 @@ class RandomBesidePlannedTest {
         assertEquals(Optional.ofNullable(failsAt), Failure.of(result).map(failure -> failure.atNanos() / 1_000_000));
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{storm: true, kinds: []}", "{storm: true, edition: 1}"})
     void runsAndJudgesTheSameWhenTheFaultsAreListed(String chaos) {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class RecordingIT {
         assertTrue(said.err().startsWith("dsim: 'changed.rec' cannot be replayed: "), said.err());
     }
 
+    @Tag("proof")
     @Test
     void isReportedAsDamagedWithoutACrash() throws IOException {
         byte[] bytes = recorded.getBytes(StandardCharsets.UTF_8);
@@ -149,6 +151,7 @@ class RecordingIT {
     }
 
     /** A limit on the size of files stands in for the full disk. */
+    @Tag("proof")
     @Test
     void failsTheCommandIfTheDiskIsFull() throws IOException, InterruptedException {
         Process process = new ProcessBuilder(

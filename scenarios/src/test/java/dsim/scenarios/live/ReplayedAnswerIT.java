@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,6 +194,7 @@ class ReplayedAnswerIT {
                 replay("whole.rec").requiredAt("/answer/0"), replay("cut.rec").requiredAt("/answer/0"));
     }
 
+    @Tag("proof")
     @Test
     void exceptThatNoBeginningOfARecordingGetsAVerdict() throws IOException {
         for (String name : List.of("live-gcd", "live-chord-get", "live-bully", "live-run")) {
