@@ -23,11 +23,11 @@ public final class Suggestions {
      */
     public static Optional<String> to(String word, Collection<String> known) {
         String written = word.toLowerCase(Locale.ROOT).replace('_', '-');
-        int best = written.length() / 4 + 2;
+        int best = 3; // more than any typing error
         Optional<String> nearest = Optional.empty();
         for (String candidate : known) {
             int distance = distance(written, candidate.toLowerCase(Locale.ROOT), best);
-            if (distance < best && distance < candidate.length()) {
+            if (distance < best && distance <= errorsMax(candidate) && distance < candidate.length()) {
                 best = distance;
                 nearest = Optional.of(candidate);
             }
@@ -37,7 +37,7 @@ public final class Suggestions {
 
     /**
      * The known option of which an unknown option is a typing error. People often guess options, and a guessed word should not lead to an
-     * unrelated option. So the first letter must be right, and only a long name may contain two errors.
+     * unrelated option. So the first letter must be right.
      */
     public static Optional<String> toOption(String option, Collection<String> known) {
         String written = optionName(option);
@@ -46,12 +46,17 @@ public final class Suggestions {
                 .min(Comparator.comparingInt(candidate -> distance(written, optionName(candidate), Integer.MAX_VALUE)));
     }
 
+    /** With more errors, a word is rather a guess than a typing error. */
+    private static int errorsMax(String word) {
+        return word.length() >= LONG ? 2 : 1;
+    }
+
     private static String optionName(String option) {
         return option.toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("^-+", "");
     }
 
     private static boolean isTypingError(String written, String name) {
-        int errorsMax = written.length() >= LONG ? 2 : 1;
+        int errorsMax = errorsMax(written);
         return written.length() > 1
                 && name.startsWith(written.substring(0, 1))
                 && distance(written, name, errorsMax + 1) <= errorsMax;

@@ -34,6 +34,8 @@ class SuggestionsTest {
 
     @Test
     void ignoreDistantWords() {
+        assertEquals(Optional.empty(), Suggestions.to("export", WORDS));
+        assertEquals(Optional.empty(), Suggestions.to("names", WORDS));
         assertEquals(Optional.empty(), Suggestions.to("comment", WORDS));
         assertEquals(Optional.empty(), Suggestions.to("x", ImmutableList.of("p", "q")));
         assertEquals(Optional.empty(), Suggestions.to("", WORDS));
