@@ -42,7 +42,7 @@ record Trial(
         }
     }
 
-    /** An exception or a limit adds one verdict to those of the scenario's checks. */
+    /** An exception or a limit adds one verdict beyond the scenario's checks. */
     static Optional<String> abortOf(RunResult run) {
         return run.verdicts().stream()
                 .skip(run.scenario().claims().size())

@@ -5,7 +5,7 @@ import com.google.common.collect.Maps;
 import dsim.document.Numbers;
 import dsim.network.DropReason;
 import dsim.scenarios.run.EventText;
-import dsim.trace.Bookkeeping;
+import dsim.scenarios.trail.MessageText;
 import dsim.trace.MessageTypes;
 import dsim.trace.Routine;
 import dsim.trace.TraceEvent;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Describes the messages of some nodes. A broadcast gets one sentence, and {@link Routine} messages are counted after their first sentence. */
@@ -24,9 +23,6 @@ public final class MessageNarrator {
     private static final int CONTENT_MAX = 100;
     private static final int RECEIVERS_MAX = 8;
     private static final int LOSSES_MAX = 30;
-
-    /** The value of a record's field, which may itself be a record or a list. */
-    private static final String FIELD_VALUE = "[^,\\[]*(\\[[^\\[\\]]*])?(?=, |$)";
 
     private record Habit(String type, TraceEvent.Kind kind, String reason) {
 
@@ -116,20 +112,9 @@ public final class MessageNarrator {
     }
 
     private void tell(TraceEvent event, String sentence) {
-        String fields = withoutBookkeeping(event.subject(), EventText.content(event));
+        String fields = MessageText.withoutBookkeeping(event.subject(), EventText.content(event));
         String content = Ascii.truncate(fields, CONTENT_MAX, "…");
         output.accept(sentence + (content.isEmpty() ? "" : ": " + content), event.timeNanos());
-    }
-
-    /** Removes the bookkeeping from the comma-separated fields of a message. */
-    public static String withoutBookkeeping(Object subject, String fields) {
-        String content = fields;
-        if (MessageTypes.contentOf(subject) instanceof Bookkeeping message) {
-            for (String field : message.bookkeepingFields()) {
-                content = content.replaceFirst("(^|, )" + Pattern.quote(field) + "=" + FIELD_VALUE, "");
-            }
-        }
-        return content.replaceFirst("^, ", "");
     }
 
     /** Ends the narration with the numbers of the routine messages that it has left out. */

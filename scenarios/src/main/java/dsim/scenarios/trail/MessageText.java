@@ -5,8 +5,8 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.io.BaseEncoding;
 import dsim.document.Numbers;
-import dsim.scenarios.narration.MessageNarrator;
 import dsim.scenarios.program.ProgramObservation;
+import dsim.trace.Bookkeeping;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Writes the content of a message or an observation in few characters, such as {@code term=4 granted=true}. */
-final class MessageText {
+public final class MessageText {
 
     private static final String GAP = "...";
     private static final int LENGTH_MAX = 20_000;
@@ -32,6 +32,9 @@ final class MessageText {
     /** A string that needs no quotes, because nobody would take it for a number or another literal. */
     private static final Pattern QUOTED_WORD = Pattern.compile(
             "[\"'](?!(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|[Tt]rue|[Ff]alse|null|None)[\"'])([^\"' ,=]+)[\"']");
+
+    /** The value of a record's field, which may itself be a record or a list. */
+    private static final String FIELD_VALUE = "[^,\\[]*(\\[[^\\[\\]]*])?(?=, |$)";
 
     private static final Pattern COMMA_BEFORE_FIELD = Pattern.compile(", ?(\\w+=)");
 
@@ -51,7 +54,18 @@ final class MessageText {
 
     /** The text of a message without the fields that the narration and the player leave out too. */
     String withoutBookkeeping(Step message) {
-        return read(message, fields -> MessageNarrator.withoutBookkeeping(message.subject(), fields));
+        return read(message, fields -> withoutBookkeeping(message.subject(), fields));
+    }
+
+    /** Removes the bookkeeping from the comma-separated fields of a message. */
+    public static String withoutBookkeeping(Object subject, String fields) {
+        String content = fields;
+        if (MessageTypes.contentOf(subject) instanceof Bookkeeping message) {
+            for (String field : message.bookkeepingFields()) {
+                content = content.replaceFirst("(^|, )" + Pattern.quote(field) + "=" + FIELD_VALUE, "");
+            }
+        }
+        return content.replaceFirst("^, ", "");
     }
 
     private String read(Step step, UnaryOperator<String> selection) {

@@ -86,7 +86,7 @@ class EncodedElectionsTest {
         assertEquals(plain.outcome(), encoded.outcome());
         assertEquals(value(plain, "election.count"), value(encoded, "election.count"), "elections");
         if (algorithm.equals(gcdBully("f24"))) {
-            // The bytes cannot tell dsim's ELECTION from that of a published program, which needs a second OK at its
+            // The bytes cannot tell dsim's ELECTION from a published program's ELECTION, which needs a second OK at its
             // listener.
             assertEquals(deliveredElections(plain), sent(plain, "OK"));
             assertEquals(2 * deliveredElections(encoded), sent(encoded, "OK"));

@@ -27,7 +27,7 @@ final class GcdRegistration {
     /** The leader that was announced before this member had joined. */
     private Optional<ProcessId> announcedBefore = Optional.empty();
 
-    /** What follows the latest request in place of an election. */
+    /** The step that follows the latest request in place of an election. */
     private Optional<Runnable> afterLookup = Optional.empty();
 
     private boolean hasMembers;
