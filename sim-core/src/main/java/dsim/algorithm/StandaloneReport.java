@@ -1,6 +1,7 @@
 package dsim.algorithm;
 
 import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
 import dsim.check.ReportObserver;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
@@ -30,6 +31,16 @@ record StandaloneReport(ReportObserver report, ImmutableList<TraceSink> sinks) i
     @Override
     public void onLostWithConnection(TraceEvent drop) {
         sinks.forEach(sink -> sink.onLostWithConnection(drop));
+    }
+
+    @Override
+    public void onRetransmission() {
+        sinks.forEach(TraceSink::onRetransmission);
+    }
+
+    @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        sinks.forEach(sink -> sink.onPartsOfFault(parts));
     }
 
     @Override
