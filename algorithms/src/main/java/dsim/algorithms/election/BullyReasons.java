@@ -13,6 +13,7 @@ import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -108,9 +109,13 @@ public final class BullyReasons extends ElectionReasons {
     }
 
     private Reason withResults(Joined member, Attempt attempt, ProcessId stronger, String because) {
+        Map<ProcessId, Address> addresses = picture.addresses();
+        // In a live run, an event may name a receiver differently than the list of members does.
+        List<String> names = addresses.values().stream().map(Address::name).toList();
+        String withoutResult = names.containsAll(attempt.results.keySet()) ? "not asked" : "";
         Map<ProcessId, String> evidence = new HashMap<>();
-        picture.addresses()
-                .forEach((id, address) -> evidence.put(id, attempt.results.getOrDefault(address.name(), "not asked")));
+        addresses.forEach(
+                (id, address) -> evidence.put(id, attempt.results.getOrDefault(address.name(), withoutResult)));
         evidence.remove(member.self());
         return new Reason(
                 stronger, because, "answer to " + picture.nameOf(member.self()), id -> evidence.getOrDefault(id, ""));
