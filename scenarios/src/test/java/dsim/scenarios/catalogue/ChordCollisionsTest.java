@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class ChordCollisionsTest {
     private Path directory;
 
     /** Twenty keys share eight identifiers. Requests alternate with joins, and also read and remove keys that were never stored. */
+    @Tag("proof")
     @SeededTest(seeds = 20)
     void aRingIsAMap(Seed seed) {
         Rng random = new Rng(StreamKey.of(seed, "requests"));

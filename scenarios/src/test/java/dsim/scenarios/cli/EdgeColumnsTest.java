@@ -63,6 +63,7 @@ class EdgeColumnsTest {
         assertEquals(alpha, named.get("alpha").asDouble());
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -90,6 +91,7 @@ class EdgeColumnsTest {
                 fit(measure(header, layout)).get("alpha"));
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -205,6 +205,7 @@ class ElectionsUnderLossTest {
                         .exitCode());
     }
 
+    @Tag("proof")
     @Test
     void tellsAFirstAgreementFromALastingOne() {
         JsonNode report = json("--loss 20% --seeds 1..60");

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class UsersFilesTest {
         assertTrue(said.err().contains("dsim-runs"), said.err());
     }
 
+    @Tag("proof")
     @Test
     void noStoredRunOfAnyReleaseIsReplaced() throws IOException {
         List<Path> stored;

@@ -17,6 +17,7 @@ import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChaosTest {
@@ -34,6 +35,7 @@ class ChaosTest {
         return scenario.withSeed(Seed.of(seed)).withDrawnFaults().faults();
     }
 
+    @Tag("proof")
     @Test
     void drawsFaultsThatAScenarioCanList() {
         ParseResult read = read("{to: 20s}");

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +41,7 @@ class DiagramIT {
     }
 
     /** The oracle is the event log, and the explanation in the report: p3's last change is at 24.673 s. */
+    @Tag("proof")
     @Test
     void showsTheFailureFirst() throws IOException, InterruptedException {
         Shell.Said said = shell.run(
@@ -79,6 +81,7 @@ class DiagramIT {
         assertTrue(messages(seen.get(4)).stream().noneMatch(message -> message.contains("Coordinator")), "hidden");
     }
 
+    @Tag("proof")
     @Test
     void thePageOfAHuntListsTheTrailAndGoesToARow() throws IOException, InterruptedException {
         shell.run("hunt", "raft-bug-stale-read", "--no-shrink", "--html", "hunt.html");
@@ -97,6 +100,7 @@ class DiagramIT {
         assertEquals(story.get(0).get("at").asLong(), seen.get(2).asLong());
     }
 
+    @Tag("proof")
     @Test
     void alignsTwoRunsAtTheirFirstDifference() throws IOException, InterruptedException {
         shell.run("diff", "bully-leader-crash", "--seed", "4", "--change", "network.loss=3%", "--html", "diff.html");
@@ -145,6 +149,7 @@ class DiagramIT {
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
+    @Tag("proof")
     @Test
     void stepsFromOneEventThatMattersToTheNext() throws IOException, InterruptedException {
         shell.run("run", "bully-leader-crash", "--html", "run.html");
@@ -156,6 +161,7 @@ class DiagramIT {
                 "5.000 s: p7 crashes; no node leads", seen.get(0).get("caption").asString());
     }
 
+    @Tag("proof")
     @Test
     void setsThePartsOfAPartitionApart() throws IOException, InterruptedException {
         Files.writeString(directory.resolve("split.yaml"), """

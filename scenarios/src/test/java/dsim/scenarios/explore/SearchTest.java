@@ -189,6 +189,7 @@ class SearchTest {
         assertEquals(1, orders(ring, UNBOUNDED).size());
     }
 
+    @Tag("proof")
     @Test
     void reachesEveryOrderThatSeedsGiveABullyElection() {
         Exploration election = exploration(

@@ -123,6 +123,7 @@ class GeneratedPlansTest {
         }
     }
 
+    @Tag("proof")
     @Test
     void duplicatesTurnNoPassIntoAFailure() {
         for (Plan plan : plans()) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,7 @@ class StormLimitsTest {
         assertEquals(splits, scenario.chaos().orElseThrow().kinds().contains(Chaos.Kind.PARTITION));
     }
 
+    @Tag("proof")
     @Test
     void takesDownFewerNodesOfChordThanItHasSuccessors() {
         Scenario scenario = Scenario.parse(CHORD + "chaos: {storm: true}}");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -201,6 +202,7 @@ class StormTest {
                         .typical());
     }
 
+    @Tag("proof")
     @Test
     void shrinksByWholeKindsFirst() {
         String yaml = "{stop: {at: 200s}, nodes: {p: {run: bully, count: 4}}, expect: [{always: at-most-one-leader}], "

@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,7 @@ class LiveBullyIT {
         }
     }
 
+    @Tag("proof")
     @Test
     void isNoPassIfCtrlCEndsItWithoutAGcd() throws Exception {
         Process process = Program.process(directory, member(1, "20,1234567"));

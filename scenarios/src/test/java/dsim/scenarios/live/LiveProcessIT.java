@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class LiveProcessIT {
         assertTrue(replayed.out().contains("  replay    identical: "), replayed.out());
     }
 
+    @Tag("proof")
     @Test
     void keepsItsRecordingIfKilled() throws IOException, InterruptedException {
         ended(process(), "KILL");

@@ -54,6 +54,7 @@ class MainBlocksIT {
         }
     }
 
+    @Tag("proof")
     @Test
     void readsAStoredRecordAndWhatItsReplayNeeds() throws IOException, InterruptedException {
         assertPrints(

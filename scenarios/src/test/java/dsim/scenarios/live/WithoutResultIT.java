@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +164,7 @@ class WithoutResultIT {
         }
     }
 
+    @Tag("proof")
     @Test
     void areQuotedByAGcd() throws IOException {
         try (Program gcd = Program.dsim(directory, "serve", "gcd", "--port", "0");
@@ -241,6 +243,7 @@ class WithoutResultIT {
                 .assertSays(ExitCode.UNREACHABLE, "has not answered: connection refused");
     }
 
+    @Tag("proof")
     @Test
     void areNamedByTheServerThatTurnsThemAway() throws IOException {
         try (Program node = Program.dsim(directory, "live", "chord")) {

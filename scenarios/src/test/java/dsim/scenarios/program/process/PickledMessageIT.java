@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class PickledMessageIT {
     print((pickle.dumps(1) + b"END").hex(), 1, b"END")
     """;
 
+    @Tag("proof")
     @Test
     void showsValuesAsPythonPrintsThemAndSurvivesAnyDamage(@TempDir Path directory) throws IOException {
         List<String> lines = new ProgramLab(directory)

@@ -6,6 +6,7 @@ import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class PythonBuffersIT {
                         "a deadlock unless one side reads");
     }
 
+    @Tag("proof")
     @Test
     void getAResetWhileTheyWaitIfThePeerIsKilled() throws IOException {
         lab.write("a.py", ACCEPT + "c.sendall(bytes(9_000_000))");
@@ -125,6 +127,7 @@ class PythonBuffersIT {
         lab.run("nodes: {a: {python: a.py}}").assertSays(0, "a: signal 14 then 212992");
     }
 
+    @Tag("proof")
     @Test
     void neverWaitInARecordOfAnEarlierRelease() {
         Shell.in(Path.of("src/test/resources/releases/0.3.0/files").toAbsolutePath())
