@@ -338,4 +338,22 @@ class SavedRunTest {
                 .assertSays(
                         ExitCode.FAILED, sweep.requiredAt("/results/0/digest").asString());
     }
+
+    @Test
+    void aMomentNamesAMissedDeadlineButNoCheckOfTheWholeRun() throws IOException {
+        Files.writeString(directory.resolve("lost.yaml"), """
+                stop: {at: 9s}
+                network: {loss: 100%}
+                nodes: {p: {run: bully, count: 2, params: {initial-leader: none}}}
+                expect: [{eventually: leader-agreed, within: 1s}, {metric: messages.sent, max: 0}]
+                """);
+        String deadline = json("run lost.yaml --out saved").at("/checks/0/name").asString();
+
+        JsonNode moment = json("replay saved --until 5s");
+
+        assertEquals(
+                List.of(deadline),
+                moment.get("failed").valueStream().map(JsonNode::asString).toList());
+        assertTrue(moment.get("answer").toString().contains(deadline), moment::toString);
+    }
 }

@@ -56,4 +56,16 @@ class PartingTest {
 
         assertEquals(OptionalLong.empty(), parting.nanos());
     }
+
+    private static ImmutableList<TraceEvent> sent(int vote) {
+        return ImmutableList.of(new TraceEvent()
+                .set(TraceEvent.Kind.SEND, 0, Address.of("n1", 1), Address.of("n2", 1), new Vote(vote), 1, 0, ""));
+    }
+
+    private record Vote(int value) {}
+
+    @Test
+    void showsTheContentOfMessagesThatHaveTheSameType() {
+        assertMentionsInOrder(Parting.of(sent(41), sent(42)), "LEFT", "41", "RIGHT", "42");
+    }
 }

@@ -463,4 +463,37 @@ class FetchBlockTest {
         assertEquals(100, some.searched());
         assertEquals("the search stopped after 100 earlier blocks", some.limit());
     }
+
+    @Test
+    void fetchesFromThePeerThatAcceptsAmongCallsSideBySide() {
+        ClientConfig config = wants(1, "nowhere", "p");
+        ClientConfig sideBySide = new ClientConfig(
+                config.network(),
+                config.peers(),
+                config.height(),
+                Optional.empty(),
+                config.answerWithin(),
+                config.headersWithin(),
+                config.blockWithin(),
+                config.verdictWithin(),
+                config.earlierBlocks(),
+                false,
+                true,
+                config.submission());
+
+        BitcoinWorld world = world().peer("p", BitcoinWorld.oldNode(NodeProfile.CORE, 200))
+                .client("c", sideBySide)
+                .run(LONG);
+
+        assertEquals(hash(1), world.facts("c", Fetched.class).get(0).block().hash());
+        assertEquals(
+                Failure.UNRESOLVED, world.facts("c", PeerFailed.class).get(0).failure());
+    }
+
+    @Test
+    void isDoneWhenNoPeerIsLeft() {
+        BitcoinWorld world = world().client("c", wants(1, "nowhere")).run(LONG);
+
+        assertEquals(1, world.facts("c", ClientObservation.Done.class).size());
+    }
 }
