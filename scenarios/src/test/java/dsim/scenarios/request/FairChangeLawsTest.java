@@ -11,6 +11,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,7 @@ class FairChangeLawsTest {
         assertTrue(eventsBefore(seconds, run).equals(eventsBefore(seconds, run + " " + fault)), run + " " + fault);
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -156,6 +158,7 @@ class FairChangeLawsTest {
         assertEquals(run.get("digest"), JSON.readTree(again.out()).get("digest"), words + again.err());
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "gcd-birthday-election, --crash leader@12s, --set faults=[] --crash leader@20s",
@@ -172,6 +175,7 @@ class FairChangeLawsTest {
         assertListedChangesRepeat(scenario, dsim().json("run saved " + second));
     }
 
+    @Tag("proof")
     @Test
     void theListedChangesOfAnyChainOfSavedRunsGiveTheSameRun() {
         List<String> changes = List.of(
@@ -240,6 +244,7 @@ class FairChangeLawsTest {
                 pasted(offer.substring("dsim ".length())).get("digest"));
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "bully-leader-crash, --drop 30%, --loss 30%",

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,7 @@ class WhatIfExamplesTest {
         assertEquals(restarted.equals("p3"), run.path("warnings").toString().contains("last-crashed"));
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(strings = {"faults[1].at=60s", "nodes.p1.start=60s", "chaos.to=60s"})
     void aLaterUntilMakesRoomForLaterTimes(String setting) {
@@ -65,6 +68,7 @@ class WhatIfExamplesTest {
         assertEquals(digest, dsim().digest("replay saved"));
     }
 
+    @Tag("proof")
     @Test
     void aStormOfAHuntIsTheStormOfASingleRun() {
         String runs = " cristian-bug-late-answer --crash c1@20s+1s --seeds 1..20 ";
@@ -80,6 +84,7 @@ class WhatIfExamplesTest {
                 .assertSays(ExitCode.USAGE, "100s");
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "bully-leader-crash --until 100s, faults[1].at=60s",
@@ -136,6 +141,7 @@ class WhatIfExamplesTest {
         assertEquals(digest, dsim().digest("run third --nodes 4"));
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "bully-leader-crash --crash p3@30s+1s, --set faults[1].at=40s",
@@ -203,6 +209,7 @@ class WhatIfExamplesTest {
                 List.of(row.get("saved").asInt(), row.get("now").asInt()));
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(strings = {"--nodes 4", "--loss 30%", "--latency 1s", "--crash p3@5s+10s", "--partition p1@30s+5s"})
     void diffOfOneRunComparesWhatRunCompares(String change) {

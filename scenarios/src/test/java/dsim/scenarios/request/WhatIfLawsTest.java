@@ -15,6 +15,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ class WhatIfLawsTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "'', --set nodes.p.run=ring",
@@ -190,6 +192,7 @@ class WhatIfLawsTest {
         rows.valueStream().skip(1).forEach(row -> assertEquals(row.get("saved"), row.get("now"), row.toString()));
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -219,6 +222,7 @@ class WhatIfLawsTest {
         assertEquals(44_000_000_000L, changed.required("partsAtNanos").asLong());
     }
 
+    @Sampled
     @ParameterizedTest
     @CsvSource({
         "--crash p1@9s, ''",

@@ -12,6 +12,7 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.testkit.Sampled;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.Objects;
@@ -76,6 +77,7 @@ class MessageBalanceTest {
         assertEquals(ledger.underWay.size() - ledger.underOtherIds, count(run, "in-flight"), name);
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(strings = {"stream", "datagram"})
     void leavesNothingInFlightWhenNoEventIsLeft(String transport) {

@@ -18,6 +18,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Tree;
+import dsim.testkit.Sampled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,6 +86,7 @@ class SabotageTest {
         return !name.matches("(torrent|file)-.*") && nodes(draft(name).compile().orElseThrow()) <= SMALL_NODES_MAX;
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("small")
     void doesNotPass(String name) {

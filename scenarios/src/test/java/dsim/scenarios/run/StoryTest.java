@@ -15,6 +15,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.testkit.Sampled;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -115,6 +116,7 @@ class StoryTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("elections")
     void tellsLeadersGapsAndMessagesAsTheyWere(String name) {
@@ -175,6 +177,7 @@ class StoryTest {
         });
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("otherRoles")
     void givesNoRoleToANodeThatIsDown(String name) {

@@ -15,6 +15,7 @@ import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.yaml.ResourceLoader;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ class ReleasedScenariosTest {
         return all;
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("released")
     void changeOnlyByADeclaredCorrection(Map<?, ?> stored) throws IOException, BrokenRecordException {

@@ -13,6 +13,7 @@ import dsim.trace.TraceSink;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ class TrailTest {
         assertFalse(trail.contains("OBSERVATION p2 Promotion"), trail.toString());
     }
 
+    @Tag("proof")
     @Test
     void isTheSameHoweverLongTheRunGoesOnAfterTheFailure() {
         String scenario = """
@@ -104,6 +106,7 @@ class TrailTest {
         assertEquals(trail, trailOf(scenario.formatted("20000s")));
     }
 
+    @Tag("proof")
     @Test
     void showsTheMessagesBeforeAFailureAtTheEndOfAVeryLongRun() {
         List<String> trail = trailOf("""

@@ -1,6 +1,7 @@
 package dsim.scenarios.trial;
 
 import dsim.scenarios.testkit.PythonLab;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ class HiddenFailuresTest {
      * The highest id leads, and no rule tells the ids. A stubborn follower never accepts a lower leader, and follows a dead one with seed
      * 270, which the plan alone proves. The other storms stop leaders in the instant of their election, or while a follower lags behind.
      */
+    @Sampled
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         3 | stubborn | sweep s.yaml --seeds 269..270                | 1

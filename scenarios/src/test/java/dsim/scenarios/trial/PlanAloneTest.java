@@ -9,6 +9,7 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
+import dsim.testkit.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ class PlanAloneTest {
         return JsonReader.object(said.out());
     }
 
+    @Sampled
     @ParameterizedTest
     @ValueSource(
             strings = {
