@@ -36,10 +36,7 @@ public final class NoFalseCycles implements Condition {
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.<TraceEvent.Kind>builder()
-                .addAll(cycles.kinds())
-                .add(TraceEvent.Kind.START)
-                .build();
+        return cycles.kinds();
     }
 
     @Override

@@ -48,9 +48,11 @@ public final class OpenCycles implements TraceSink {
                 .forEach(group -> assuming.addAll(group.nodes()));
     }
 
+    /** Includes starts, so that the checks are evaluated from the beginning of a run. */
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of(TraceEvent.Kind.DELIVER, TraceEvent.Kind.OBSERVATION, TraceEvent.Kind.CRASH);
+        return ImmutableSet.of(
+                TraceEvent.Kind.START, TraceEvent.Kind.DELIVER, TraceEvent.Kind.OBSERVATION, TraceEvent.Kind.CRASH);
     }
 
     @Override
@@ -68,7 +70,10 @@ public final class OpenCycles implements TraceSink {
             open.values().removeIf(Map::isEmpty);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             open.remove(detector);
-        } else if (event.subject() instanceof Quotes datagram && firstFalse.isEmpty() && assuming.contains(detector)) {
+        } else if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof Quotes datagram
+                && firstFalse.isEmpty()
+                && assuming.contains(detector)) {
             firstFalse = open.getOrDefault(detector, ImmutableMap.of()).values().stream()
                     .filter(cycle -> isRefuted(cycle, datagram))
                     .findFirst();
