@@ -87,7 +87,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
-                .reportOfAggregates("unnoticed-crash", run -> new StuckElection(run, Config.class, Config::probeEvery))
+                .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
                 .appearances(run -> new BullyReasons(
                         new ElectionAppearances(), BullyMessage.COUNTED, BullyElection.Timer.COORDINATOR_TIMEOUT))

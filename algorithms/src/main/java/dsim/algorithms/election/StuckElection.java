@@ -3,7 +3,7 @@ package dsim.algorithms.election;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.SharedAggregates;
+import dsim.algorithm.Deployment;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Emphasis;
@@ -21,21 +21,21 @@ import java.util.function.Function;
 public final class StuckElection implements ReportObserver {
 
     private final boolean hasProbes;
-    private final Leadership leadership;
+    private final Leadership leadership = new Leadership();
     private boolean hasElection;
     private final Set<Address> running = new LinkedHashSet<>();
     private Optional<Address> leader = Optional.empty();
     private OptionalLong crashedAtNanos = OptionalLong.empty();
 
     /** Observes nodes whose configuration has the parameter {@code probe-every}. */
-    public <C> StuckElection(SharedAggregates run, Class<C> config, Function<C, Optional<Duration>> probeEvery) {
-        this.leadership = run.of(ElectionDescription.LEADERSHIP);
-        this.hasProbes = run.groups(config).stream()
+    public <C> StuckElection(Deployment<C> run, Function<C, Optional<Duration>> probeEvery) {
+        this.hasProbes = run.groups().stream()
                 .anyMatch(group -> probeEvery.apply(group.config()).isPresent());
     }
 
     @Override
     public void on(TraceEvent event) {
+        leadership.on(event);
         if (event.kind() == TraceEvent.Kind.CRASH) {
             running.remove(event.node());
             if (leader.equals(Optional.of(event.node()))) {

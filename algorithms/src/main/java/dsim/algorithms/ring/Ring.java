@@ -72,7 +72,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
-                .reportOfAggregates("unnoticed-crash", run -> new StuckElection(run, Config.class, Config::probeEvery))
+                .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(RingTheory::of)
                 .appearances(RingReasons::new)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))
