@@ -1,9 +1,7 @@
 package dsim.scenarios.run;
 
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
@@ -43,7 +41,7 @@ public final class RunTimeline implements TraceSink {
     private final Map<String, long[]> sent = new TreeMap<>();
     private long binNanos = FIRST_BIN_NANOS;
     private final Map<Long, Long> inFlight = new HashMap<>();
-    private final Multiset<Integer> delays = HashMultiset.create();
+    private final Map<Integer, Long> delays = new HashMap<>();
     private long delivered;
 
     /** Creates an empty timeline. */
@@ -102,7 +100,7 @@ public final class RunTimeline implements TraceSink {
         Long since = inFlight.remove(event.message());
         if (since != null) {
             delivered++;
-            delays.add(step(event.timeNanos() - since));
+            delays.merge(step(event.timeNanos() - since), 1L, Long::sum);
         }
     }
 
@@ -127,24 +125,21 @@ public final class RunTimeline implements TraceSink {
         return binNanos;
     }
 
-    private List<Integer> steps() {
-        return delays.elementSet().stream().sorted().toList();
-    }
-
     /** Delays in nanoseconds, ascending. */
     double[] delays() {
-        return steps().stream()
+        return delays.keySet().stream()
+                .sorted()
                 .mapToDouble(step -> step < 0 ? 0 : StrictMath.exp((double) step / STEPS_PER_OCTAVE * LN_2))
                 .toArray();
     }
 
     /** The cumulative distribution at each of the {@link #delays}. */
     double[] shares() {
-        double[] shares = new double[delays.elementSet().size()];
+        double[] shares = new double[delays.size()];
         long sum = 0;
         int i = 0;
-        for (int step : steps()) {
-            sum += delays.count(step);
+        for (long count : new TreeMap<>(delays).values()) {
+            sum += count;
             shares[i] = (double) sum / delivered;
             i++;
         }
