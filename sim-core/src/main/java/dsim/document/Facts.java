@@ -1,6 +1,7 @@
 package dsim.document;
 
 import com.google.common.collect.ImmutableList;
+import java.util.List;
 
 /**
  * A section of a report that lists named values.
@@ -33,7 +34,12 @@ public record Facts(String key, String title, ImmutableList<Fact> facts) impleme
 
     /** Internal: facts without a heading. In JSON, they are members of the report's own object. */
     public static Facts topLevel(Fact... facts) {
-        return of("", "", facts);
+        return topLevel(ImmutableList.copyOf(facts));
+    }
+
+    /** Internal: a list of facts without a heading. */
+    public static Facts topLevel(List<Fact> facts) {
+        return new Facts("", "", ImmutableList.copyOf(facts));
     }
 
     /** A fact whose name is the same in JSON and for people. */

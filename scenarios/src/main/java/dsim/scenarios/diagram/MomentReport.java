@@ -132,8 +132,7 @@ public final class MomentReport {
                                 : members.stream()
                                         .map(node -> new Facts.Fact("", node.name, description(node)))
                                         .toList()));
-        ImmutableList.Builder<Section> states =
-                ImmutableList.<Section>builder().add(new Facts("", "", ImmutableList.copyOf(lines)));
+        ImmutableList.Builder<Section> states = ImmutableList.<Section>builder().add(Facts.topLevel(lines));
         if (showsTables) {
             nodes.forEach(node -> states.addAll(tables(node)));
         }

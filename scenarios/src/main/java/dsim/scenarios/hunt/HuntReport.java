@@ -70,16 +70,13 @@ public final class HuntReport {
      */
     public Document document(List<Section> failure, boolean isInterrupted) {
         ImmutableList.Builder<Section> all = ImmutableList.builder();
-        all.add(new Facts(
-                "",
-                "",
-                ImmutableList.of(
-                        new Facts.Fact("scenario", "", result.hunt().scenario().name()),
-                        new Facts.Fact("seeds", "", result.runs()),
-                        new Facts.Fact("failed", "", result.failures().size()),
-                        new Facts.Fact("vacuous", "", outcomes.vacuous() + outcomes.leftOut()),
-                        new Facts.Fact("leftOut", "", outcomes.leftOut()),
-                        new Facts.Fact("open", "", result.open().size()))));
+        all.add(Facts.topLevel(ImmutableList.of(
+                new Facts.Fact("scenario", "", result.hunt().scenario().name()),
+                new Facts.Fact("seeds", "", result.runs()),
+                new Facts.Fact("failed", "", result.failures().size()),
+                new Facts.Fact("vacuous", "", outcomes.vacuous() + outcomes.leftOut()),
+                new Facts.Fact("leftOut", "", outcomes.leftOut()),
+                new Facts.Fact("open", "", result.open().size()))));
         if (result.requests().values().stream().anyMatch(count -> count > 0)) {
             all.add(new Facts(
                     "requests",

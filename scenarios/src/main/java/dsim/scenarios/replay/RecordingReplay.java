@@ -78,7 +78,7 @@ public final class RecordingReplay {
         if (!corrections.isEmpty()) {
             facts.add(Facts.fact("corrected", corrections));
         }
-        return new Facts("", "", facts.build());
+        return Facts.topLevel(facts.build());
     }
 
     private static Answer answer(LiveReplayRun replay) {

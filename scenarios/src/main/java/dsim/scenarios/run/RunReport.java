@@ -407,7 +407,7 @@ public final class RunReport {
                 scenario.groups().stream()
                         .map(group -> group.name() + " runs " + group.runs())
                         .collect(Collectors.joining(", "))));
-        return new Facts("", "", header.build());
+        return Facts.topLevel(header.build());
     }
 
     private Facts footer() {
@@ -419,7 +419,7 @@ public final class RunReport {
                 millis -> footer.add(new Fact("wallMillis", "run time", new Value.Quantity(millis, 0, "ms"))));
         footer.add(Facts.fact("digest", result.digest()));
         unreachable.ifPresent(why -> footer.add(new Fact("hasReceived", "", hasReceived())));
-        return new Facts("", "", footer.addAll(facts).build());
+        return Facts.topLevel(footer.addAll(facts).build());
     }
 
     /** Whether anything has arrived, even bytes that were no message. */

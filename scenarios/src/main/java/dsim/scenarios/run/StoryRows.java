@@ -78,7 +78,7 @@ final class StoryRows {
         if (!total.isEmpty()) {
             lines.add(line("in all", total));
         }
-        return new Facts("", "", lines.build());
+        return Facts.topLevel(lines.build());
     }
 
     /** The row after a planned fault is kept too, because it usually shows how the nodes react. */

@@ -176,7 +176,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                 Status.NONE,
                 study.verdict(),
                 ImmutableList.of(
-                        new Facts("", "", numbers()),
+                        Facts.topLevel(numbers()),
                         TailCharts.survival(
                                 "survival", "Share of values that are x or larger", "value x", tally, study),
                         new Facts("", "Fit", words()),

@@ -390,7 +390,7 @@ public final class SweepReport {
         facts.add(new Fact("failed", "", result.count(Status.FAIL)));
         facts.add(new Fact("vacuous", "", result.count(Status.VACUOUS)));
         facts.add(new Fact("leftOut", "", result.outcomes().leftOut()));
-        return new Facts("", "", facts.build());
+        return Facts.topLevel(facts.build());
     }
 
     /** Whether the scenario's question may name numbers that no longer apply. It must not head the report then. */

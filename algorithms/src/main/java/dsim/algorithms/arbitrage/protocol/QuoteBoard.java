@@ -164,12 +164,12 @@ public final class QuoteBoard {
     }
 
     /** The last microsecond in which the oldest quote is in effect; empty if there is no quote. */
-    public OptionalLong nextExpiry() {
+    OptionalLong nextExpiry() {
         return rates.isQuoted() ? OptionalLong.of(rates.oldestMicros() + rules.maxAgeMicros()) : OptionalLong.empty();
     }
 
     /** Accepts quotes with any timestamp again, as after a restart of the feed. */
-    public void forgetOrder() {
+    void forgetOrder() {
         rates.forgetOrder();
     }
 
@@ -278,7 +278,7 @@ public final class QuoteBoard {
     }
 
     /** Whether the last update found more profitable cycles than can be tracked. */
-    public boolean isLimitReached() {
+    boolean isLimitReached() {
         return isLimitReached;
     }
 

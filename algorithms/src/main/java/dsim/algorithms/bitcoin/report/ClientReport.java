@@ -55,7 +55,6 @@ public final class ClientReport implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {
-
         if (event.kind() == TraceEvent.Kind.CRASH) {
             reactions.on(event);
         } else if (client.isEmpty()) {

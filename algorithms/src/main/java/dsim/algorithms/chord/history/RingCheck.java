@@ -213,7 +213,7 @@ public final class RingCheck implements Condition {
     }
 
     /** {@code keys-at-their-owner}: the owner of each entry holds it. */
-    public static Optional<String> keysAtTheirOwner(RingView ring) {
+    static Optional<String> keysAtTheirOwner(RingView ring) {
         for (Linked member : ring.members()) {
             for (BigInteger id : ring.entriesOf(member.self().id())) {
                 Peer owner = ring.owner(id).orElseThrow();

@@ -72,7 +72,6 @@ public final class EstimateErrors implements Condition {
 
     @Override
     public void on(TraceEvent event) {
-
         if (event.subject() instanceof ClockRead read) {
             Map<Instant, Long> answers =
                     answeredAtNanos.computeIfAbsent(event.node().host(), first -> new LinkedHashMap<>());

@@ -87,7 +87,6 @@ public final class ClockNarration {
             if (event.subject() == CristianClient.Timer.CONNECTED) {
                 connected.add(event.node());
             } else if (event.subject() instanceof Estimated estimate) {
-
                 long halfTrip = estimate.roundTrip().toNanos() / 2;
                 return sentence.map(text -> text + ", from T + RTT/2 = "
                         + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip))

@@ -100,7 +100,6 @@ public final class Deaths implements TraceSink {
     }
 
     private void onObservation(TraceEvent event) {
-
         if (event.subject() instanceof Joined && crashed.contains(event.node().host())) {
             rejoined.add(event.node().host());
         } else if (event.subject() instanceof DeclaredDead death) {

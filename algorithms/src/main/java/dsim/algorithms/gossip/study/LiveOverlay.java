@@ -105,7 +105,7 @@ final class LiveOverlay implements LiveObserver {
         Optional<PowerLawStudy> study = Optional.of(tally)
                 .filter(OverlayFits::isFitted)
                 .map(all -> PowerLawStudy.of(all, PowerLawStudy.Plan.discrete(samples, Seed.of(1))));
-        Facts facts = new Facts("", "", facts(study, tally));
+        Facts facts = Facts.topLevel(facts(study, tally));
         Document report = new Document(
                 "Degrees of a live gossip network",
                 status(study),
