@@ -29,12 +29,15 @@ final class ClassRewriter {
     /** The only class of the compiler's library that is changed: as it is, it needs all calendars and time zones. */
     static final String INSTANT = "org/threeten/bp/Instant";
 
-    /** Methods that return their object, or null, without doing anything: compiled hashers, processes and their lines, files, and commands for sockets. */
+    /** Methods that return their object, or null, without doing anything: compiled hashers, programs with their checks, files, and commands for sockets. */
     private static final ImmutableSet<String> LEFT_OUT = ImmutableSet.of(
             "dsim/codec/CompiledHasher.create",
             "dsim/scenarios/run/ProgramRun.execute",
             "dsim/scenarios/program/Expression.match",
             "dsim/scenarios/program/Expression.compileLinear",
+            "dsim/scenarios/program/watch/FactCheck.apply",
+            "dsim/scenarios/program/watch/Prints.apply",
+            "dsim/scenarios/program/watch/ProgramAppearances.apply",
             "dsim/algorithms/bitcoin/peer/MainBlocks.searchFiles",
             "dsim/algorithm/Algorithm$Builder.command",
             "com/google/common/collect/CollectSpliterators$1WithCharacteristics.trySplit",
