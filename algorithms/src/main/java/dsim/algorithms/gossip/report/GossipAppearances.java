@@ -36,6 +36,9 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
     /** The story follows only so many neighbours of a silent peer, and so many replies that each of them misses. */
     private static final int TOLD_MAX = 3;
 
+    /** Earlier peers have hardly any choice of neighbours. */
+    private static final int EXPLAINED_JOIN = 5;
+
     /** The most peers that a sketch lists. */
     static final int SKETCHED_MAX = 12;
 
@@ -60,6 +63,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
     /** For each silent peer, the neighbours that the story follows. */
     private final Map<String, Set<String>> witnesses = new HashMap<>();
 
+    private final Spread spread = new Spread(this);
     private int joins;
 
     public GossipAppearances(Deployment<?> run) {
@@ -68,7 +72,20 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
+        ImmutableMap<Address, Appearance> changed = ofOverlay(event);
+        if (event.subject() instanceof Joined && joins == explainedJoin() && nodes.containsKey(event.node())) {
+            spread.follow(event.node());
+        }
+        spread.on(event);
+        return changed.isEmpty() ? spread.news(event.timeNanos()) : changed;
+    }
 
+    /** The number of the join whose peer the sketches follow, counted from 1. */
+    int explainedJoin() {
+        return Math.min(EXPLAINED_JOIN, nodes.size());
+    }
+
+    private ImmutableMap<Address, Appearance> ofOverlay(TraceEvent event) {
         Node node = nodes.get(event.node());
         if (node == null) {
             return ImmutableMap.of();

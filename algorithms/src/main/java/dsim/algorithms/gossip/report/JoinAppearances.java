@@ -10,14 +10,10 @@ import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 
-/** Adds the {@link JoinWorking} of one peer, and the {@link Spread} of its next message, to {@link GossipAppearances}. */
+/** Adds the {@link JoinWorking} of one peer to {@link GossipAppearances}. */
 public final class JoinAppearances implements Function<TraceEvent, Map<Address, Appearance>> {
-
-    /** The number of the join to explain. Earlier peers have hardly any choice. */
-    private static final int EXPLAINED_JOIN = 5;
 
     private final GossipAppearances overlay;
 
@@ -25,11 +21,10 @@ public final class JoinAppearances implements Function<TraceEvent, Map<Address, 
     private final Map<Address, JoinWorking> candidates = new HashMap<>();
 
     private int joinsToSkip;
-    private Optional<Spread> spread = Optional.empty();
 
     public JoinAppearances(Deployment<LabPeer.Config> run) {
         this.overlay = new GossipAppearances(run);
-        this.joinsToSkip = Math.min(EXPLAINED_JOIN, run.nodes().size()) - 1;
+        this.joinsToSkip = overlay.explainedJoin() - 1;
         run.groups()
                 .forEach(group -> group.nodes()
                         .forEach(peer -> candidates.put(peer, new JoinWorking(peer.host(), group.config()))));
@@ -38,13 +33,6 @@ public final class JoinAppearances implements Function<TraceEvent, Map<Address, 
     @Override
     public Map<Address, Appearance> apply(TraceEvent event) {
         Map<Address, Appearance> changed = overlay.apply(event);
-        Map<Address, Appearance> told = spread.map(message -> message.on(event)).orElse(ImmutableMap.of());
-        if (!told.isEmpty()) {
-            return ImmutableMap.<Address, Appearance>builder()
-                    .putAll(changed)
-                    .putAll(told)
-                    .buildKeepingLast();
-        }
         JoinWorking join = candidates.get(event.node());
         if (join == null) {
             return changed;
@@ -56,7 +44,6 @@ public final class JoinAppearances implements Function<TraceEvent, Map<Address, 
             candidates.remove(event.node());
             if (joinsToSkip-- <= 0 && join.hasChosen()) {
                 candidates.clear();
-                spread = Optional.of(new Spread(event.node(), overlay));
                 Appearance peer = Objects.requireNonNull(changed.get(event.node()));
                 return ImmutableMap.of(event.node(), peer.stages(join.stages(peer)));
             }
