@@ -1,6 +1,5 @@
 package dsim.algorithms.uppercase;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -70,6 +69,10 @@ final class TextAppearances implements Function<TraceEvent, Map<Address, Appeara
             return conclude(event, served, "has its answer " + answer, lesson);
         } else if (event.subject() instanceof Failed failed) {
             Appearance unserved = Appearance.of("no answer").wrong("has given up");
+            if (failed.reason().isEmpty()) {
+                return conclude(
+                        event, unserved, "gives up", "the client does not count an empty datagram as an answer");
+            }
             String lesson = client.transport() == Protocol.UDP
                     ? "UDP neither repeats a datagram nor confirms its arrival, so a client needs a timeout"
                     : "over TCP, the client waits until its connection fails or ends, or until its time is over";
@@ -125,6 +128,11 @@ final class TextAppearances implements Function<TraceEvent, Map<Address, Appeara
     }
 
     private static String quoted(String text) {
-        return "\"" + Ascii.truncate(text.strip(), TEXT_MAX, "…") + "\"";
+        String shown = text.strip();
+        if (shown.length() > TEXT_MAX) {
+            boolean splitsCharacter = Character.isHighSurrogate(shown.charAt(TEXT_MAX - 1));
+            shown = shown.substring(0, splitsCharacter ? TEXT_MAX - 1 : TEXT_MAX) + "…";
+        }
+        return "\"" + shown + "\"";
     }
 }
