@@ -2,7 +2,6 @@ package dsim.algorithms.election;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.Reason;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.ElectionObservation.ElectionRestarted;

@@ -24,11 +24,12 @@ import java.util.function.Function;
  * the messages of its algorithm.
  *
  * <p>Play dwells on sketches, so they are rare. After each join or fault, only the first node that gives way gets a sketch. The same win is
- * shown once between two faults.
+ * shown once between two faults. A long series of faults is explained only at first.
  */
 public abstract class ElectionReasons implements Function<TraceEvent, Map<Address, Appearance>> {
 
     private static final int STRONGEST_SHOWN = 8;
+    private static final int FAULTS_EXPLAINED = 5;
 
     private static final ImmutableSet<Kind> FAULTS =
             ImmutableSet.of(Kind.CRASH, Kind.PAUSE, Kind.RESUME, Kind.FAULT, Kind.FAULT_END);
@@ -48,6 +49,7 @@ public abstract class ElectionReasons implements Function<TraceEvent, Map<Addres
     private final Map<Address, Joined> members = new HashMap<>();
     private boolean hasShownGivingWay;
     private final Set<String> shownWins = new HashSet<>();
+    private final Set<Long> faultTimes = new HashSet<>();
 
     protected ElectionReasons(ElectionAppearances picture) {
         this.picture = picture;
@@ -66,8 +68,11 @@ public abstract class ElectionReasons implements Function<TraceEvent, Map<Addres
             hasShownGivingWay = false;
             shownWins.clear();
         }
+        if (event.kind() == Kind.FAULT) {
+            faultTimes.add(event.timeNanos());
+        }
         Joined member = members.get(event.node());
-        if (member == null) {
+        if (member == null || faultTimes.size() > FAULTS_EXPLAINED) {
             return changed;
         }
         Optional<Appearance> stage = follow(event, member).flatMap(reason -> stage(member, reason, event.timeNanos()));

@@ -1,7 +1,6 @@
 package dsim.algorithms.ring;
 
 import dsim.algorithm.Deployment;
-import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.Reason;
 import dsim.algorithms.election.ElectionAppearances;
 import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.ElectionObservation.BecameLeader;

@@ -49,8 +49,9 @@ function findLesson(run, steps) {
 
 /** Whether a step shows why a node acts: it has a sketch, draws a path, is a stage, or concludes the stages before it. */
 function isExplained(run, steps, i) {
-  const followsSketch = steps[i - 1]?.sketch && steps[i - 1].at === steps[i].at;
-  return Boolean(steps[i].sketch || followsSketch || pathDrawnBy(run, steps[i].number)) || leadsOn(steps, i) || i > 0 && leadsOn(steps, i - 1);
+  const {at, event, number, sketch} = steps[i], before = steps[i - 1];
+  const followsSketch = before?.sketch && before.at === at && run.node[before.event] === run.node[event];
+  return Boolean(sketch || followsSketch || pathDrawnBy(run, number)) || leadsOn(steps, i) || i > 0 && leadsOn(steps, i - 1);
 }
 
 /** How long Play dwells on a step: a look at the picture, and the time to read the caption. */

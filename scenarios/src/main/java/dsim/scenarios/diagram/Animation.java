@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jgrapht.alg.drawing.model.Point2D;
 
@@ -34,6 +35,7 @@ public final class Animation {
     private final SpaceTimeRecorder recorded;
     private final RunResult result;
     private final Scene scene;
+    private final Pace pace;
     private final LoopingSvg svg;
     private final double radius;
     private final List<Integer> types = new ArrayList<>();
@@ -42,8 +44,9 @@ public final class Animation {
         this.recorded = recorded;
         this.result = result;
         this.scene = new SpaceTimeSection(recorded, result).scene();
+        this.pace = scene.pace(Set.of()); // an image shows no sketches
         long toNanos = Math.min(stretch.upperEndpoint(), result.virtualNanos());
-        this.svg = new LoopingSvg(scene.pace, Math.min(stretch.lowerEndpoint(), toNanos), toNanos);
+        this.svg = new LoopingSvg(pace, Math.min(stretch.lowerEndpoint(), toNanos), toNanos);
         this.radius = scene.nodes.size() <= NAMED_MAX ? 17 : scene.nodes.size() <= 3 * NAMED_MAX ? 9 : 4;
     }
 
@@ -188,8 +191,7 @@ public final class Animation {
     private void captions() {
         NavigableMap<Long, String> times = new TreeMap<>();
         times.put(svg.fromNanos, RunReport.time(svg.fromNanos));
-        scene.pace
-                .times()
+        pace.times()
                 .subSet(svg.fromNanos, true, svg.toNanos, true)
                 .forEach(nanos -> times.put(nanos, RunReport.time(nanos)));
         sequence(times, 12, "class='faint'");

@@ -82,6 +82,9 @@ final class AppearanceRecorder {
     final LinkRecorder links = new LinkRecorder();
     final Steps steps = new Steps();
 
+    /** Includes the sketches for which the steps have no room, since their instants still matter. */
+    final Set<Long> timesOfSketches = new HashSet<>();
+
     /** The sentences of each instant. */
     final NavigableMap<Long, String> news = new TreeMap<>();
 
@@ -193,6 +196,9 @@ final class AppearanceRecorder {
         }
         if (!appearance.news().isEmpty()) {
             news.merge(nanos, Ascii.truncate(appearance.news(), TEXT_MAX, "…"), AppearanceRecorder::both);
+        }
+        if (appearance.stages().stream().anyMatch(stage -> stage.sketch().isPresent())) {
+            timesOfSketches.add(nanos);
         }
         links.record(nanos, node, Lists.transform(appearance.links(), this::nameOf));
         Change change = new Change(nanos, steps.showing(event), node, state(appearance));

@@ -34,6 +34,9 @@ final class Pace {
 
     private static final double HURRIED_MILLIS = 8000;
 
+    /** While messages travel without a break, the pace stays slow for this long before and after a highlight. */
+    private static final double HIGHLIGHT_MILLIS = 5000;
+
     private static final int PERIODS_MAX = 2000;
     private static final long USUAL_LATENCY_NANOS = 1_000_000;
 
@@ -42,6 +45,9 @@ final class Pace {
 
     /** The time between two knots, and how long it takes on the screen without hurry. */
     private record Stretch(long toNanos, double millis, boolean isHighlight) {}
+
+    /** The part of a {@link Period} that is near a highlight. */
+    private record Vicinity(long fromNanos, long toNanos) {}
 
     /** A time in which messages travel. */
     private static final class Period {
@@ -73,6 +79,8 @@ final class Pace {
         NavigableMap<Long, Period> periods = periods(flights);
         NavigableSet<Long> times = new TreeSet<>(captions);
         periods.values().forEach(period -> times.addAll(List.of(period.fromNanos, period.toNanos)));
+        List<Vicinity> slow = vicinities(periods, highlights);
+        slow.forEach(near -> times.addAll(List.of(near.fromNanos(), near.toNanos())));
         long end = Math.max(1, endNanos);
         times.add(end);
         times.removeIf(time -> time <= 0 || time > end); // TeaVM's subSet would lose the end
@@ -82,7 +90,7 @@ final class Pace {
             Map.Entry<Long, Period> latest = periods.floorEntry(before);
             if (latest != null && before < latest.getValue().toNanos) {
                 Period busy = latest.getValue();
-                boolean isHighlight = highlights.stream().anyMatch(at -> busy.fromNanos <= at && at <= busy.toNanos);
+                boolean isHighlight = slow.stream().anyMatch(near -> near.fromNanos() < time && time <= near.toNanos());
                 stretches.add(new Stretch(time, (time - before) * busy.millisPerNano(), isHighlight));
             } else {
                 stretches.add(new Stretch(
@@ -91,6 +99,19 @@ final class Pace {
             before = time;
         }
         addKnots(stretches, !highlights.isEmpty());
+    }
+
+    private static List<Vicinity> vicinities(NavigableMap<Long, Period> periods, Collection<Long> highlights) {
+        List<Vicinity> vicinities = new ArrayList<>();
+        for (long at : highlights) {
+            Map.Entry<Long, Period> latest = periods.floorEntry(at);
+            if (latest != null && at <= latest.getValue().toNanos) {
+                Period busy = latest.getValue();
+                long reach = (long) (HIGHLIGHT_MILLIS / busy.millisPerNano());
+                vicinities.add(new Vicinity(Math.max(busy.fromNanos, at - reach), Math.min(busy.toNanos, at + reach)));
+            }
+        }
+        return vicinities;
     }
 
     private void addKnots(List<Stretch> stretches, boolean mayHurry) {

@@ -40,7 +40,7 @@ final class Scene {
     /** The types of messages that are {@linkplain dsim.trace.Routine routine}, by their position in the recorder's names. */
     final Set<Integer> heartbeats;
 
-    final Pace pace;
+    private final long endNanos;
     private final SpaceTimeRecorder recorded;
     private final Optional<Long> onsetNanos;
     private final NodeNames names;
@@ -58,12 +58,17 @@ final class Scene {
         this.lines = recorded.appearances.links.lines(names, nodes.size(), layout);
         this.captions = new Captions(recorded, result, cuts);
         this.heartbeats = heartbeats();
-        this.pace = new Pace(flights(), captions.listed().keySet(), highlights(), result.virtualNanos());
+        this.endNanos = result.virtualNanos();
+    }
+
+    /** The pace of the run. Without highlights, it hurries nowhere. */
+    Pace pace(Set<Long> highlights) {
+        return new Pace(flights(), captions.listed().keySet(), highlights, endNanos);
     }
 
     /** The times of the sketches, of the story and of a failure's trail. A run without sketches has no highlights. */
     private Set<Long> highlights() {
-        Set<Long> times = new TreeSet<>(recorded.appearances.steps.timesOfSketches());
+        Set<Long> times = new TreeSet<>(recorded.appearances.timesOfSketches);
         if (!times.isEmpty()) {
             times.addAll(captions.story.keySet());
             recorded.trail.forEach(row -> times.add(row.atNanos()));
@@ -151,7 +156,7 @@ final class Scene {
                 .put("looks", looks.json())
                 .put("heartbeats", ImmutableList.copyOf(heartbeats))
                 .put("bookkeeping", Lists.transform(recorded.names, recorded.types::bookkeepingFields))
-                .put("pace", pace.json())
+                .put("pace", pace(highlights()).json())
                 .put("captions", json(captions.all))
                 .put("story", json(captions.listed()))
                 .put("stops", ImmutableList.copyOf(captions.important.keySet()))

@@ -42,13 +42,6 @@ final class Steps {
         return current;
     }
 
-    List<Long> timesOfSketches() {
-        return all.stream()
-                .filter(step -> step.sketch().isPresent())
-                .map(Step::atNanos)
-                .toList();
-    }
-
     boolean isFull() {
         return all.size() == MOST;
     }
