@@ -3,6 +3,7 @@ package dsim.reports.graphfile;
 import static dsim.reports.graphfile.ColumnValues.equalPairs;
 import static dsim.reports.graphfile.ColumnValues.pairsAmong;
 
+import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Booleans;
 import java.util.Set;
@@ -29,6 +30,9 @@ final class ColumnPair {
 
     /** Shared names outweigh all other signs, because only numbers are shared by chance. */
     private static final int SHARED_NAMES = 7;
+
+    /** A tree has about one node per edge. Columns with more values per row, like the starts and ends of contacts, form only fragments. */
+    private static final double NODES_PER_EDGE_MAX = 1.25;
 
     final ColumnValues left;
     final ColumnValues right;
@@ -73,22 +77,27 @@ final class ColumnPair {
 
     private int weighSigns() {
         if (isOneToOne() || left.isSorted() && right.isSorted()) {
-            return 0;
+            return loops == 0 && hasSameNodes() ? 1 : 0; // a path, or two counters
         } else if (hasNames() && sharesValues()) {
             return SHARED_NAMES;
         } else if (hasNames() && !hasKey() && fewestValues() > ColumnValues.LABELS_MAX) {
             return PLAUSIBLE; // two sides, like actors and films
         }
-        boolean sharesByDesign = sharesByDesign();
-        boolean areAlike = hasSameNodes() && (sharesByDesign || left.hasHubs() == right.hasHubs());
-        int strongSigns = Booleans.countTrue(sharesByDesign, hasUnlikelyRepetitions());
+        Multiset<String> edges = left.beside(right);
+        boolean mayBeConnected = distinct() <= NODES_PER_EDGE_MAX * edges.size();
+        boolean sharesByDesign = mayBeConnected && sharesValues() && sharesByDesign(edges);
+        boolean areAlike = mayBeConnected && hasSameNodes() && (sharesByDesign || left.hasHubs() == right.hasHubs());
+        int strongSigns = Booleans.countTrue(sharesByDesign, hasUnlikelyRepetitions(edges));
         int weakSigns = Booleans.countTrue(areAlike, left.hasHubs() || right.hasHubs());
         return 2 * strongSigns + weakSigns;
     }
 
     boolean sharesValues() {
-        int shared = common.size();
-        return shared >= COMMON_MIN && shared >= COMMON_SHARE_MIN * (left.distinct() + right.distinct() - shared);
+        return common.size() >= COMMON_MIN && common.size() >= COMMON_SHARE_MIN * distinct();
+    }
+
+    private int distinct() {
+        return left.distinct() + right.distinct() - common.size();
     }
 
     private boolean hasSameNodes() {
@@ -100,6 +109,10 @@ final class ColumnPair {
         return hasSameNodes() && isPlausible();
     }
 
+    boolean hasOneWeakSignAtMost() {
+        return evidence <= 1;
+    }
+
     boolean isPlausible() {
         return evidence >= PLAUSIBLE;
     }
@@ -109,13 +122,15 @@ final class ColumnPair {
     }
 
     /** Whether the shared values stand in their rows as chance would not put them. */
-    private boolean sharesByDesign() {
+    private boolean sharesByDesign(Multiset<String> edges) {
         double equalCells = common.stream()
                 .mapToDouble(value -> (double) left.values.count(value) * right.values.count(value))
                 .sum();
-        boolean listsBothDirections = left.values.equals(right.values);
-        return sharesValues()
-                && (isOrdered() || listsBothDirections || isUnlikely(loops, equalCells / left.cells.size()));
+        double loopsByChance = equalCells / edges.size();
+        long returned = right.beside(left).stream().filter(edges::contains).count() - loops;
+        boolean listsBothDirections = left.values.equals(right.values)
+                || 2 * returned > edges.size() && returned > CHANCE_FACTOR * loopsByChance * loopsByChance;
+        return isOrdered() || listsBothDirections || isUnlikely((double) loops, loopsByChance);
     }
 
     /** Whether the lower number is always in the same column, as in many lists of undirected edges. */
@@ -126,9 +141,9 @@ final class ColumnPair {
                         || rows().allMatch(row -> left.numberIn(row) >= right.numberIn(row)));
     }
 
-    private boolean hasUnlikelyRepetitions() {
+    private boolean hasUnlikelyRepetitions(Multiset<String> edges) {
         double byChance = equalPairs(left.values) * equalPairs(right.values) / pairsAmong(left.cells.size());
-        return isUnlikely(equalPairs(left.beside(right)), byChance);
+        return isUnlikely(equalPairs(edges), byChance);
     }
 
     private static boolean isUnlikely(double seen, double byChance) {

@@ -12,10 +12,11 @@ import java.util.stream.IntStream;
 
 /** One column of a table that may contain the nodes of a graph. */
 final class ColumnValues {
-    /** Seconds or milliseconds since 1970, or a date. */
-    private static final Pattern TIME = Pattern.compile("1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*");
+    /** Seconds or milliseconds since 1970, a date, a time of day, or a duration. */
+    private static final Pattern TIME = Pattern.compile(
+            "1\\d{9}(\\d{3}|\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d.*|\\d+/\\d\\d?/\\d+( .*)?|\\d\\d?:\\d\\d(:[\\d.]+)?|[\\d.]+ ?m?s");
 
-    private static final Pattern FRACTION = Pattern.compile("-?\\d*[.,]0*[1-9]\\d*");
+    private static final Pattern FRACTION = Pattern.compile("-?\\d*[.,]0*[1-9]\\d*([eE]-\\d+)?");
     private static final Pattern ATTRIBUTE = Pattern.compile(
             "(weight|value|cost|count|amount|score|rating|capacity|distance|length|latency|duration|age|sent|received|time|timestamp|date|year|round)s?");
 
@@ -77,8 +78,8 @@ final class ColumnValues {
     }
 
     /** The different rows of this column and another one, with their counts. */
-    Multiset<List<String>> beside(ColumnValues other) {
-        return Streams.zip(cells.stream(), other.cells.stream(), List::of)
+    Multiset<String> beside(ColumnValues other) {
+        return Streams.zip(cells.stream(), other.cells.stream(), (cell, next) -> cell + "\n" + next)
                 .collect(ImmutableMultiset.toImmutableMultiset());
     }
 

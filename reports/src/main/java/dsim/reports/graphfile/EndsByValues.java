@@ -20,9 +20,12 @@ import java.util.stream.Stream;
  * edges.
  */
 final class EndsByValues {
-    private static final int ROWS_MAX = 200_000;
+    private static final int CELLS_MAX = 600_000;
     private static final int COLUMNS_MAX = 64;
     private static final int CHOICES_MAX = 3;
+
+    /** In fewer rows, a weak sign is often mere chance. */
+    private static final int ROWS_FOR_WEAK_SIGNS = 40;
 
     private final int line;
     private final List<ColumnValues> columns;
@@ -39,7 +42,8 @@ final class EndsByValues {
         int width = Math.max(usualSize, header.map(TableRow::width).orElse(0));
         Iterable<TableRow> data = Iterables.skip(table.raggedRows(), header.isPresent() && !table.hasHeader() ? 1 : 0);
         List<TableRow> rows = ImmutableList.copyOf(Iterables.limit(
-                Iterables.filter(data, row -> row.cells().size() >= Math.min(3, usualSize)), ROWS_MAX));
+                Iterables.filter(data, row -> row.cells().size() >= Math.min(3, usualSize)),
+                CELLS_MAX / Math.min(COLUMNS_MAX, width)));
         this.line = header.orElse(table.sample().get(0)).line();
         this.columns = IntStream.range(firstColumn, Math.min(COLUMNS_MAX, width))
                 .mapToObj(index -> new ColumnValues(
@@ -89,6 +93,9 @@ final class EndsByValues {
                 notice.accept(taken(usual, ""));
             }
             return usual.ends();
+        } else if (isSpecialGraph(usual) && pairs.stream().allMatch(ColumnPair::hasOneWeakSignAtMost)) {
+            notice.accept(taken(usual, ""));
+            return usual.ends();
         } else if (candidates.size() < 2) {
             throw refusal(usual);
         }
@@ -107,13 +114,24 @@ final class EndsByValues {
         boolean maySkipNodes = !isUsual && (usual.isConvincing() || first.hasKey());
         boolean hasRival =
                 !isFirst || best.isConvincing() || laterColumns().anyMatch(column -> mayNameNodes(column, first));
-        if (hasRival || maySkipNodes || first.isOneToOne()) {
+        boolean isTooShort =
+                first.left.cells.size() < ROWS_FOR_WEAK_SIGNS && !first.left.isKey() && best.hasOneWeakSignAtMost();
+        if (hasRival && !isTooShort || maySkipNodes || first.isOneToOne()) {
             throw refusal(first);
         }
-        if (!isUsual || laterColumns().anyMatch(column -> column.distinct() > ColumnValues.LABELS_MAX)) {
+        int labelsMax = Math.min(ColumnValues.LABELS_MAX, first.fewestValues());
+        if (hasRival || !isUsual || laterColumns().anyMatch(column -> column.distinct() > labelsMax)) {
             notice.accept(taken(first, ""));
         }
         return first.ends();
+    }
+
+    /** Whether the signs miss a graph: a star, a path, a ring, or nodes whose ids look like times or fractions. */
+    private static boolean isSpecialGraph(ColumnPair pair) {
+        if (pair.left.isAttribute() || pair.right.isAttribute()) {
+            return pair.left.isAttribute() && pair.right.isAttribute() && pair.isConvincing();
+        }
+        return pair.hasKey() && (pair.fewestValues() == 1 || pair.isOneToOne() && pair.evidence > 0);
     }
 
     private Stream<ColumnValues> laterColumns() {

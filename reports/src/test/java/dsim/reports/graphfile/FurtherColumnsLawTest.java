@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -91,6 +92,53 @@ class FurtherColumnsLawTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%d", "8:%02d", "3/%d/2020", "%dms", "1.5e-%02d", "%2$d %3$d"})
+    void readsRegularGraphsBeforeWeightsAndTimes(String attributes) {
+        List<IntFunction<Edge>> shapes = List.of(
+                row -> new Edge(row, row + 1),
+                row -> new Edge(row, (row + 1) % 100),
+                row -> new Edge(0, row + 1),
+                row -> new Edge(row / 4, 900 + row % 4));
+        Random random = new Random(1);
+        for (IntFunction<Edge> shape : shapes) {
+            List<Edge> edges = IntStream.range(0, 100).mapToObj(shape).toList();
+            List<String> rows = new ArrayList<>();
+            for (Edge edge : edges) {
+                int weight = 1 + random.nextInt(28);
+                int start = 2000 + 3 * rows.size();
+                rows.add(edge.source() + " " + edge.target() + " "
+                        + String.format(Locale.ROOT, attributes, weight, start, start + weight));
+            }
+
+            assertEquals(
+                    degreesOf(edges), degreesIn(read(String.join("\n", rows)).tally()));
+        }
+    }
+
+    @Test
+    void readsAShortListWithLabelsAndWarns() {
+        GraphDegrees read = read("1 7 road\n1 8 rail\n2 7 air\n2 8 road\n3 7 rail");
+
+        assertEquals(ImmutableMultiset.of(1, 2, 2, 2, 3), degreesIn(read.tally()));
+        assertTrue(read.doubt().isPresent());
+    }
+
+    @Test
+    void findsRoadsOfWhichMostRunBothWays() {
+        List<Edge> roads = new ArrayList<>();
+        for (int crossing = 1; crossing < 200; crossing++) {
+            roads.add(new Edge(crossing, crossing + 1));
+            roads.add(new Edge(crossing + 1, crossing % 5 == 0 ? crossing / 2 : crossing));
+        }
+        Random random = new Random(1);
+        String table = roads.stream()
+                .map(road -> 1000 * popular(20, random) + " " + road.source() + " " + road.target())
+                .collect(Collectors.joining("\n"));
+
+        assertEquals(degreesOf(roads), degreesIn(read(table).tally()));
     }
 
     @Test
