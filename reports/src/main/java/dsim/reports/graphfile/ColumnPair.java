@@ -109,6 +109,10 @@ final class ColumnPair {
         return hasSameNodes() && isPlausible();
     }
 
+    boolean mayBeTree() {
+        return loops == 0 && distinct() == left.cells.size() + 1;
+    }
+
     boolean hasOneWeakSignAtMost() {
         return evidence <= 1;
     }

@@ -126,12 +126,13 @@ final class EndsByValues {
         return first.ends();
     }
 
-    /** Whether the signs miss a graph: a star, a path, a ring, or nodes whose ids look like times or fractions. */
+    /** Whether the signs miss a graph: a star, a tree, a ring, or nodes whose ids look like times or fractions. */
     private static boolean isSpecialGraph(ColumnPair pair) {
         if (pair.left.isAttribute() || pair.right.isAttribute()) {
             return pair.left.isAttribute() && pair.right.isAttribute() && pair.isConvincing();
         }
-        return pair.hasKey() && (pair.fewestValues() == 1 || pair.isOneToOne() && pair.evidence > 0);
+        return pair.hasKey()
+                && (pair.fewestValues() == 1 || pair.mayBeTree() || pair.isOneToOne() && pair.evidence > 0);
     }
 
     private Stream<ColumnValues> laterColumns() {

@@ -101,6 +101,7 @@ class FurtherColumnsLawTest {
                 row -> new Edge(row, row + 1),
                 row -> new Edge(row, (row + 1) % 100),
                 row -> new Edge(0, row + 1),
+                row -> new Edge(row / 2, row + 1),
                 row -> new Edge(row / 4, 900 + row % 4));
         Random random = new Random(1);
         for (IntFunction<Edge> shape : shapes) {
