@@ -50,6 +50,7 @@ class StoredFilesTest {
     private static final String TWELFTH = "0.11.0";
     private static final String THIRTEENTH = "0.12.0";
     private static final String FOURTEENTH = "0.13.0";
+    private static final String FIFTEENTH = "0.14.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -74,7 +75,8 @@ class StoredFilesTest {
                 ELEVENTH,
                 TWELFTH,
                 THIRTEENTH,
-                FOURTEENTH)) {
+                FOURTEENTH,
+                FIFTEENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -224,6 +226,12 @@ class StoredFilesTest {
         shell.run("replay", FOURTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "added-fault", "measured-latencies"})
+    void ofTheFifteenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", FIFTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
     /** The scenario lasts 4 s, and the later of the two added faults ends at 6 s. */
     @Test
     void includeTheEditsOfARecord() {
@@ -238,7 +246,9 @@ class StoredFilesTest {
 
     @Sampled
     @ParameterizedTest
-    @ValueSource(strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH, FOURTEENTH})
+    @ValueSource(
+            strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH, FOURTEENTH, FIFTEENTH
+            })
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
@@ -261,7 +271,8 @@ class StoredFilesTest {
                 ELEVENTH,
                 TWELFTH,
                 THIRTEENTH,
-                FOURTEENTH
+                FOURTEENTH,
+                FIFTEENTH
             })
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
