@@ -61,13 +61,11 @@ record CostAnswer(Experiment experiment, List<CostRow> rows) {
             return with + "no run agreed on a leader.";
         }
         double median = last.messages().orElseThrow().median();
-        long lasting = last.agreed().stream()
-                .filter(count -> count.objection().isEmpty())
-                .count();
+        long failed = last.withoutAgreement();
         return with + (experiment.crashesLeader() ? "this election costs " : "the elections of the whole run cost ")
                 + times(median / last.bully()) + " times Bully's worst case"
-                + (lasting < last.trials().size()
-                        ? ", but " + (last.trials().size() - lasting) + " of "
+                + (failed > 0
+                        ? ", but " + failed + " of "
                                 + Numbers.counted(last.trials().size(), "run") + " ended without agreement."
                         : ".");
     }

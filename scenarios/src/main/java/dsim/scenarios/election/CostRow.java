@@ -12,6 +12,14 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
         return setup.size();
     }
 
+    /** The number of runs whose count ended without agreement. An uncounted run may well have agreed. */
+    long withoutAgreement() {
+        return trials.stream()
+                .filter(trial -> trial.count().isPresent())
+                .filter(trial -> !trial.hasAgreed() || trial.objection().isPresent())
+                .count();
+    }
+
     List<ElectionCount> agreed() {
         return trials.stream()
                 .filter(Trial::hasAgreed)
