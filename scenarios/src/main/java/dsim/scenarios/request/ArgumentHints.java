@@ -2,6 +2,7 @@ package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.registry.Lab;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.workspace.Workspace;
 import dsim.scenarios.yaml.FileBytes;
@@ -119,6 +120,7 @@ public final class ArgumentHints {
         ImmutableList<String> names = ImmutableList.<String>builder()
                 .addAll(workspace.algorithms().scenarios().names())
                 .addAll(beside(file))
+                .addAll(Lab.ALL.stream().map(Lab::name).toList())
                 .build();
         String withEnding = nameOrFile + ".yaml";
         return "unknown scenario '" + nameOrFile + "'. "

@@ -259,7 +259,7 @@
     if (events) next(async () => {
       const fields = key === described && (await call('state', name, steps[at].text, events - 1)).states?.[node.name];
       const lines = Object.entries(fields || {}).map(([field, value]) => `${inWords(field)}: ${outline(value)}`);
-      if (key === described) make('p', player.extras, {className: 'state', textContent: ['Its variables', ...lines].join('\n')});
+      if (key === described && lines.length) make('p', player.extras, {className: 'state', textContent: ['Its variables', ...lines].join('\n')});
     });
   };
 

@@ -24,6 +24,7 @@ class MistypedTest {
         rnu                                  ; unknown command 'rnu'. Did you mean 'run'?
         xyzzy                                ; unknown command 'xyzzy'. Available: run, replay, hunt, explore, grade, diff, export, playground, sweep, live, serve, check, new, list, explain, measure, bench, completion, torrent-make, help
         --verison                            ; unknown option '--verison'. Did you mean '--version'?
+        run berkley                          ; unknown scenario 'berkley'. Did you mean 'berkeley'?
         run bully-leader-cras                ; unknown scenario 'bully-leader-cras'. Did you mean 'bully-leader-crash'?
         run no/such.yaml                     ; no such file: 'no/such.yaml'
         run bully-leader-crash --sede=4      ; unknown option '--sede'. Did you mean '--seed'?
