@@ -127,12 +127,12 @@ final class EndsByValues {
     }
 
     /** Whether the signs miss a graph: a star, a tree, a ring, or nodes whose ids look like times or fractions. */
-    private static boolean isSpecialGraph(ColumnPair pair) {
+    private boolean isSpecialGraph(ColumnPair pair) {
         if (pair.left.isAttribute() || pair.right.isAttribute()) {
             return pair.left.isAttribute() && pair.right.isAttribute() && pair.isConvincing();
         }
-        return pair.hasKey()
-                && (pair.fewestValues() == 1 || pair.mayBeTree() || pair.isOneToOne() && pair.evidence > 0);
+        boolean isTree = pair.mayBeTree() && laterColumns().count() < 2; // else ids and rounds may precede the ends
+        return pair.hasKey() && (pair.fewestValues() == 1 || isTree || pair.isOneToOne() && pair.evidence > 0);
     }
 
     private Stream<ColumnValues> laterColumns() {

@@ -120,6 +120,17 @@ class FurtherColumnsLawTest {
     }
 
     @Test
+    void takesNoIdsAndRoundsForATree() {
+        List<Edge> edges = bipartite(new Random(1));
+        String table = IntStream.range(0, edges.size())
+                .mapToObj(row -> (row + 1) + " " + row / 20 + " "
+                        + edges.get(row).source() + " " + edges.get(row).target())
+                .collect(Collectors.joining("\n"));
+
+        assertThrows(AmbiguousEndsException.class, () -> read(table));
+    }
+
+    @Test
     void readsAShortListWithLabelsAndWarns() {
         GraphDegrees read = read("1 7 road\n1 8 rail\n2 7 air\n2 8 road\n3 7 rail");
 
