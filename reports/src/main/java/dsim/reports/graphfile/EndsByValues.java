@@ -131,7 +131,8 @@ final class EndsByValues {
         if (pair.left.isAttribute() || pair.right.isAttribute()) {
             return pair.left.isAttribute() && pair.right.isAttribute() && pair.isConvincing();
         }
-        boolean isTree = pair.mayBeTree() && laterColumns().count() < 2; // else ids and rounds may precede the ends
+        boolean mayBeginWithIds = laterColumns().count() > 1 || pair.left.isKey() && !pair.left.name.isEmpty();
+        boolean isTree = pair.mayBeTree() && !mayBeginWithIds;
         return pair.hasKey() && (pair.fewestValues() == 1 || isTree || pair.isOneToOne() && pair.evidence > 0);
     }
 
