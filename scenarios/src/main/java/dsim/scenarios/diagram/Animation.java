@@ -6,6 +6,7 @@ import static dsim.scenarios.diagram.LoopingSvg.label;
 import static dsim.scenarios.diagram.LoopingSvg.text;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import dsim.document.Numbers;
 import dsim.reports.chart.Drawing;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jgrapht.alg.drawing.model.Point2D;
 
@@ -44,7 +44,7 @@ public final class Animation {
         this.recorded = recorded;
         this.result = result;
         this.scene = new SpaceTimeSection(recorded, result).scene();
-        this.pace = scene.pace(Set.of()); // an image shows no sketches
+        this.pace = scene.pace(ImmutableSet.of()); // an image shows no sketches
         long toNanos = Math.min(stretch.upperEndpoint(), result.virtualNanos());
         this.svg = new LoopingSvg(pace, Math.min(stretch.lowerEndpoint(), toNanos), toNanos);
         this.radius = scene.nodes.size() <= NAMED_MAX ? 17 : scene.nodes.size() <= 3 * NAMED_MAX ? 9 : 4;
