@@ -39,7 +39,8 @@ function countRepetitions(run, steps) {
  * the point of its lesson, so no repetition comes before the first sketch.
  */
 function findLesson(run, steps) {
-  if (steps.length <= LESSON_STEPS) return [...steps.keys()];
+  const isShortElection = steps.length <= LESSON_STEPS && run.spans.some(span => span.node);
+  if (isShortElection) return [...steps.keys()]; // its readers count the messages
   const counts = countRepetitions(run, steps), point = steps.findIndex(step => step.sketch);
   const positions = [...steps.keys()].filter(i => i >= point || !counts[i]);
   const shown = new Set([...positions].sort((a, b) => counts[a] - counts[b]).filter((i, rank) => rank < LESSON_STEPS || !counts[i]));
