@@ -1,0 +1,2 @@
+use: three.yaml
+network: {latency: {dist: empirical, file: delays.csv}}
