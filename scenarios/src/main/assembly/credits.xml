@@ -7,7 +7,7 @@
       <outputDirectory/>
     </fileSet>
     <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}/algorithms/src/main/resources/dsim/algorithms/bitcoin/peer</directory>
+      <directory>${maven.multiModuleProjectDirectory}/algorithms/src/main/resources/dsim/algorithms/bitcoin/protocol/peer</directory>
       <outputDirectory>notices/bitcoin-blocks</outputDirectory>
       <includes>
         <include>*.txt</include>

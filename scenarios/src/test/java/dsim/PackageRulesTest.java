@@ -2,7 +2,9 @@ package dsim;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -27,6 +29,7 @@ import dsim.actor.Actor;
 import dsim.algorithm.Appearance;
 import dsim.check.Condition;
 import dsim.check.Metric;
+import dsim.check.Operation;
 import dsim.document.Section;
 import dsim.trace.TraceEvent;
 import java.io.PrintStream;
@@ -129,16 +132,31 @@ class PackageRulesTest {
             .or(assignableTo(Section.class))
             .or(equivalentTo(Appearance.class));
 
-    /** An algorithm can be read without the code that watches it. */
+    /** A reader finds the actors of every large lab in the same place. Small labs have no packages. */
+    @ArchTest
+    static final ArchRule ACTORS_ARE_IN_PROTOCOL = classes()
+            .that()
+            .resideInAPackage("dsim.algorithms..")
+            .and()
+            .areAssignableTo(Actor.class)
+            .should()
+            .resideInAnyPackage(
+                    "dsim.algorithms.*",
+                    "dsim.algorithms.*.protocol..",
+                    "dsim.algorithms.arbitrage.exchange", // a stand-in for an exchange, beside its formats
+                    "dsim.algorithms.gcd.wire"); // a peer that sends malformed bytes
+
+    /** An algorithm can be read without the code that watches it. An {@link Operation} is an observation that actors emit. */
     @ArchTest
     static final ArchRule PROTOCOLS_DO_NOT_WATCH = noClasses()
             .that()
-            .resideInAnyPackage("dsim.algorithms.*.protocol", "dsim.algorithms.*.wire")
+            .resideInAnyPackage("dsim.algorithms.*.protocol..", "dsim.algorithms.*.wire")
             .or(resideInAPackage("dsim.algorithms..").and(assignableTo(Actor.class)))
             .should()
             .dependOnClassesThat(PRESENTATION
                     .or(resideInAnyPackage("dsim.algorithms.*.history", "dsim.check.."))
-                    .or(equivalentTo(TraceEvent.class)));
+                    .or(equivalentTo(TraceEvent.class))
+                    .and(not(belongToAnyOf(Operation.class))));
 
     /** A history contains facts, and leaves their display to the reports. */
     @ArchTest

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.bitcoin.chain.Block;
-import dsim.algorithms.bitcoin.peer.MainBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
 
 /** The first blocks of Bitcoin's main network, which tests have with {@code -Dbitcoin.data} only. */
 public final class MainNetwork {

@@ -1,7 +1,7 @@
 /**
  * Bitcoin: a client that fetches a block, and full nodes that serve and validate blocks.
  *
- * <p>{@code Bitcoin} declares the algorithms and their live commands. The actors are in {@code client} and {@code peer}. Both
+ * <p>{@code Bitcoin} declares the algorithms and their live commands. The actors are in {@code protocol}. They
  * build on {@code chain}, {@code script} and {@code validation}, which need no network.
  *
  * <p>Internal: may change in any release.

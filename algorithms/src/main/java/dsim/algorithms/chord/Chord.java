@@ -16,7 +16,6 @@ import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Param;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithm.Tolerance;
-import dsim.algorithms.chord.client.ChordClient;
 import dsim.algorithms.chord.history.ChordTheory;
 import dsim.algorithms.chord.history.ClientTasks;
 import dsim.algorithms.chord.history.LookupStatistics;
@@ -29,16 +28,18 @@ import dsim.algorithms.chord.history.StableBase;
 import dsim.algorithms.chord.history.ValuesKept;
 import dsim.algorithms.chord.live.LiveChord;
 import dsim.algorithms.chord.live.LiveMember;
-import dsim.algorithms.chord.node.ChordConfig;
-import dsim.algorithms.chord.node.ChordNode;
+import dsim.algorithms.chord.protocol.ChordClient;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Request;
+import dsim.algorithms.chord.protocol.ChordNode;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.report.ChordAppearances;
 import dsim.algorithms.chord.report.ChordNarration;
 import dsim.algorithms.chord.report.RingReport;
+import dsim.algorithms.chord.wire.ChordWire;
 import dsim.check.Linearizable;
 import java.time.Duration;
 
@@ -68,7 +69,7 @@ public final class Chord implements AlgorithmProvider {
                 .revision(2, EARLIER_ANSWERS)
                 .example("nodes: {n: {run: chord, count: 7}, c: {run: chord-store, params: {table:"
                         + " 'id,name,position,year'}}}")
-                .transport(config -> config.format().messages())
+                .transport(config -> ChordWire.of(config.format()))
                 .client()
                 .requests(ClientTasks::new)
                 .narrator(ChordNarration.SENTENCES)
@@ -88,7 +89,7 @@ public final class Chord implements AlgorithmProvider {
                 .revision(2, EARLIER_ANSWERS)
                 .example("nodes: {n: {run: chord, count: 7}, c: {run: chord-query, params: {key:"
                         + " tomfarris/25138611948}}}")
-                .transport(config -> config.format().messages())
+                .transport(config -> ChordWire.of(config.format()))
                 .client()
                 .requests(ClientTasks::new)
                 .narrator(ChordNarration.SENTENCES)
@@ -117,7 +118,7 @@ public final class Chord implements AlgorithmProvider {
                 .assumes(
                         "answers arrive within answer-within; a member whose answers are late or lost counts as failed")
                 .assumes("the network is not partitioned: each side may form a ring, and two rings never merge")
-                .transport(config -> config.format().messages())
+                .transport(config -> ChordWire.of(config.format()))
                 .action(
                         "lookup",
                         "finds the owner of a key",

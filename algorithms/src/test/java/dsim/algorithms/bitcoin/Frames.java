@@ -2,7 +2,7 @@ package dsim.algorithms.bitcoin;
 
 import dsim.actor.Address;
 import dsim.actor.ByteString;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage;
 import dsim.algorithms.bitcoin.wire.BitcoinWire;
 import dsim.codec.ByteSink;
 

@@ -11,7 +11,7 @@ import dsim.actor.Address;
 import dsim.algorithms.chord.history.LookupStatistics;
 import dsim.algorithms.chord.history.RingCheck;
 import dsim.algorithms.chord.history.RingView;
-import dsim.algorithms.chord.node.ChordConfig.Rules;
+import dsim.algorithms.chord.protocol.ChordConfig.Rules;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;

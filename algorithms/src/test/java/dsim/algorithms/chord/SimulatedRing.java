@@ -6,17 +6,18 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Range;
-import dsim.algorithms.chord.node.ChordConfig;
-import dsim.algorithms.chord.node.ChordConfig.Beginning;
-import dsim.algorithms.chord.node.ChordConfig.Lookups;
-import dsim.algorithms.chord.node.ChordConfig.Rules;
-import dsim.algorithms.chord.node.ChordNode;
-import dsim.algorithms.chord.node.ChordNode.Timer;
-import dsim.algorithms.chord.node.Placement;
+import dsim.algorithms.chord.protocol.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig.Beginning;
+import dsim.algorithms.chord.protocol.ChordConfig.Lookups;
+import dsim.algorithms.chord.protocol.ChordConfig.Rules;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
-import dsim.algorithms.chord.wire.Dialect;
-import dsim.algorithms.chord.wire.WireFormat;
+import dsim.algorithms.chord.protocol.ChordNode;
+import dsim.algorithms.chord.protocol.ChordNode.Timer;
+import dsim.algorithms.chord.protocol.Dialect;
+import dsim.algorithms.chord.protocol.Placement;
+import dsim.algorithms.chord.protocol.WireFormat;
+import dsim.algorithms.chord.wire.ChordWire;
 import dsim.codec.Transport;
 import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
@@ -80,7 +81,11 @@ final class SimulatedRing {
                 .build(key));
         for (int i = 0; i < nodes.size(); i++) {
             simulation.node(
-                    nodes.get(i), factory, config.format().messages(), NodeClock.PERFECT, startEvery.multipliedBy(i));
+                    nodes.get(i),
+                    factory,
+                    ChordWire.of(config.format()),
+                    NodeClock.PERFECT,
+                    startEvery.multipliedBy(i));
         }
     }
 

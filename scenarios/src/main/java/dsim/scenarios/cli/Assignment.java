@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
-import dsim.algorithms.bitcoin.peer.MainBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;

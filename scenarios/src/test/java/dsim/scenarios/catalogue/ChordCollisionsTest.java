@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.algorithms.chord.protocol.ChordObservation;
-import dsim.algorithms.chord.wire.Dialect;
-import dsim.algorithms.chord.wire.WireFormat;
+import dsim.algorithms.chord.protocol.Dialect;
+import dsim.algorithms.chord.protocol.WireFormat;
 import dsim.codec.Transport;
 import dsim.document.Status;
 import dsim.random.Rng;

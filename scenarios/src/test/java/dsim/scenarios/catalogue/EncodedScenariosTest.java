@@ -43,7 +43,7 @@ class EncodedScenariosTest {
                 smallScenarios().map(name -> Arguments.of(name, List.of())),
                 inDialects("gcd-greetings", dsim.algorithms.gcd.protocol.Dialect.values()),
                 inDialects("gossip-lab", dsim.algorithms.gossip.wire.Dialect.values()),
-                inDialects("chord-join-and-query", dsim.algorithms.chord.wire.Dialect.values()),
+                inDialects("chord-join-and-query", dsim.algorithms.chord.protocol.Dialect.values()),
                 inDialects("cristian-lab", TimeFormat.Dialect.values()),
                 inDialects("berkeley-course-mistakes", CourseFormat.Dialect.values()));
     }

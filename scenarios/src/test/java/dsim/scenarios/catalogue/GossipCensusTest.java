@@ -3,8 +3,8 @@ package dsim.scenarios.catalogue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.actor.Address;
-import dsim.algorithms.gossip.lab.Census.Answer.Listed;
 import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
+import dsim.algorithms.gossip.protocol.lab.Census.Answer.Listed;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.registry.AlgorithmRegistry;

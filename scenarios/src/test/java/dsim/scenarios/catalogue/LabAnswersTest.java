@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.algorithms.bitcoin.peer.Misbehavior;
+import dsim.algorithms.bitcoin.protocol.peer.Misbehavior;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import dsim.testkit.Sampled;

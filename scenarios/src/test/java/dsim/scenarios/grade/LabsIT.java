@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import dsim.algorithms.bitcoin.peer.MainBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.chain.TxOut;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.script.CoinbaseScript;
 import dsim.algorithms.bitcoin.tamper.Miner;
 import dsim.reports.print.PlainText;

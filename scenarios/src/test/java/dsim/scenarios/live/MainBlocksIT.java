@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.BlockFile;
-import dsim.algorithms.bitcoin.peer.MainBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
 import dsim.scenarios.MainNetwork;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Program;

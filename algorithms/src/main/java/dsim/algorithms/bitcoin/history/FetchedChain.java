@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.OutPoint;
 import dsim.algorithms.bitcoin.chain.TxIn;
-import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
+import dsim.algorithms.bitcoin.protocol.client.ClientObservation.Fetched;
 import dsim.algorithms.bitcoin.validation.ChainContext;
 import dsim.algorithms.bitcoin.validation.Coin;
 import dsim.algorithms.bitcoin.validation.Coins;

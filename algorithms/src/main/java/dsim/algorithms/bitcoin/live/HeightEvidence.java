@@ -4,7 +4,7 @@ import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.chain.KnownBlocks;
-import dsim.algorithms.bitcoin.client.ClientObservation.Fetched;
+import dsim.algorithms.bitcoin.protocol.client.ClientObservation.Fetched;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockFile;
-import dsim.algorithms.bitcoin.peer.MainBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
 import dsim.codec.MalformedMessageException;
 import dsim.document.Document;
 import dsim.document.Facts;

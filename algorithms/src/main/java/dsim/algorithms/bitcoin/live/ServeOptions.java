@@ -1,8 +1,8 @@
 package dsim.algorithms.bitcoin.live;
 
 import dsim.algorithm.Param;
-import dsim.algorithms.bitcoin.peer.MainBlocks;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.ServedBlocks;
 import java.util.Optional;
 import java.util.OptionalInt;
 

@@ -13,7 +13,7 @@ import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
 import dsim.algorithms.bitcoin.chain.TxIn;
 import dsim.algorithms.bitcoin.chain.TxOut;
-import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
+import dsim.algorithms.bitcoin.protocol.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.script.Payee;
 import dsim.algorithms.bitcoin.script.ScriptType;
 import dsim.algorithms.bitcoin.script.Scripts;

@@ -2,12 +2,12 @@ package dsim.algorithms.bitcoin.report;
 
 import dsim.actor.Address;
 import dsim.algorithms.bitcoin.chain.Hash256;
-import dsim.algorithms.bitcoin.client.ClientObservation.PeerReacted;
-import dsim.algorithms.bitcoin.client.ClientObservation.SubmissionFailed;
-import dsim.algorithms.bitcoin.client.ClientObservation.Submitting;
-import dsim.algorithms.bitcoin.client.Failure;
-import dsim.algorithms.bitcoin.peer.PeerObservation.BlockRejected;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Reject;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Reject;
+import dsim.algorithms.bitcoin.protocol.client.ClientObservation.PeerReacted;
+import dsim.algorithms.bitcoin.protocol.client.ClientObservation.SubmissionFailed;
+import dsim.algorithms.bitcoin.protocol.client.ClientObservation.Submitting;
+import dsim.algorithms.bitcoin.protocol.client.Failure;
+import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockRejected;
 import dsim.document.Column;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;

@@ -11,19 +11,22 @@ import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.ChainReader;
 import dsim.algorithms.bitcoin.chain.ChainWriter;
 import dsim.algorithms.bitcoin.chain.Hash256;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.BlockMessage;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.GetBlocks;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.GetData;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.GetHeaders;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Headers;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Inv;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.NotFound;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Other;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Ping;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Pong;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Reject;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Verack;
-import dsim.algorithms.bitcoin.wire.BitcoinMessage.Version;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.BlockMessage;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetBlocks;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetData;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetHeaders;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Headers;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Inv;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.NotFound;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Other;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Ping;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Pong;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Reject;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Verack;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Version;
+import dsim.algorithms.bitcoin.protocol.InventoryItem;
+import dsim.algorithms.bitcoin.protocol.NetAddress;
 import dsim.codec.MalformedMessageException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -152,8 +155,8 @@ final class Payload {
 
     private static void writeVersion(Version version, ChainWriter out) {
         out.putInt(version.protocol()).putLong(version.services()).putLong(version.time());
-        version.receiver().write(out);
-        version.sender().write(out);
+        writeAddress(version.receiver(), out);
+        writeAddress(version.sender(), out);
         out.putLong(version.nonce())
                 .putCountedBytes(latin(version.userAgent()))
                 .putInt(version.startHeight())
@@ -165,8 +168,8 @@ final class Payload {
         int protocol = in.takeInt();
         long services = in.takeLong();
         long time = in.takeLong();
-        NetAddress receiver = NetAddress.read(in);
-        NetAddress sender = in.remaining() > 0 ? NetAddress.read(in) : NetAddress.NONE;
+        NetAddress receiver = readAddress(in);
+        NetAddress sender = in.remaining() > 0 ? readAddress(in) : NetAddress.NONE;
         long nonce = in.remaining() > 0 ? in.takeLong() : 0;
         ByteString userAgent = in.remaining() > 0 ? in.takeCountedBytes() : ByteString.empty();
         if (userAgent.size() > USER_AGENT_MAX) {
@@ -176,6 +179,18 @@ final class Payload {
         int startHeight = in.remaining() > 0 ? in.takeInt() : 0;
         boolean relay = in.remaining() == 0 || in.takeByte() != 0;
         return new Version(protocol, services, time, receiver, sender, nonce, latin(userAgent), startHeight, relay);
+    }
+
+    private static void writeAddress(NetAddress address, ChainWriter out) {
+        out.putLong(address.services())
+                .putBytes(address.ip())
+                .putByte(address.port() >>> Byte.SIZE)
+                .putByte(address.port());
+    }
+
+    private static NetAddress readAddress(ChainReader in) throws MalformedMessageException {
+        return new NetAddress(
+                in.takeLong(), in.takeBytes(NetAddress.IP_SIZE), in.takeByte() << Byte.SIZE | in.takeByte());
     }
 
     private static void writeReject(Reject reject, ChainWriter out) {
@@ -200,11 +215,12 @@ final class Payload {
     }
 
     private static void writeItems(ImmutableList<InventoryItem> items, ChainWriter out) {
-        out.putList(items, InventoryItem::write);
+        out.putList(items, (item, to) -> to.putInt(item.type()).putHash(item.hash()));
     }
 
     private static ImmutableList<InventoryItem> readItems(ChainReader in) throws MalformedMessageException {
-        return atMost(ITEMS_MAX, in.takeList(InventoryItem.SIZE, InventoryItem::read));
+        int itemSize = Integer.BYTES + Hash256.SIZE;
+        return atMost(ITEMS_MAX, in.takeList(itemSize, from -> new InventoryItem(from.takeInt(), from.takeHash())));
     }
 
     /** Each header is followed by the number of its transactions, which is always 0. */

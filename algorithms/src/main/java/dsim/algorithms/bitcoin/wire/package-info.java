@@ -1,8 +1,7 @@
 /**
- * Messages between Bitcoin nodes and their encoding.
+ * The encoding of Bitcoin's messages.
  *
- * <p>{@code BitcoinMessage} lists the messages, and {@code BitcoinWire} converts them to frames and back. The bytes come from
- * strangers, so malformed frames are expected.
+ * <p>{@code BitcoinWire} converts messages to frames and back. The bytes come from strangers, so malformed frames are expected.
  *
  * <p>Internal: may change in any release.
  */

@@ -3,7 +3,7 @@ package dsim.algorithms.chord.history;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Deployment;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Left;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
 import dsim.document.Numbers;

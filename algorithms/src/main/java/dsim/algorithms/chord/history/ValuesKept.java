@@ -1,7 +1,7 @@
 package dsim.algorithms.chord.history;
 
 import com.google.common.collect.Sets;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.check.Condition;
 import dsim.check.Judged;

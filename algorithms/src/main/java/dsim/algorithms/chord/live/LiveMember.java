@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.algorithms.chord.history.LookupStatistics;
 import dsim.algorithms.chord.history.RingView;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;

@@ -3,7 +3,7 @@ package dsim.algorithms.chord.report;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordObservation.Dropped;

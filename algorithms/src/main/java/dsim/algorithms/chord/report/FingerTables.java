@@ -2,7 +2,7 @@ package dsim.algorithms.chord.report;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.chord.history.FingerSpan;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.IdSpace;

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordObservation.Dropped;

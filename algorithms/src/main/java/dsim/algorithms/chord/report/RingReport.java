@@ -8,7 +8,7 @@ import dsim.algorithms.chord.history.LastJoin;
 import dsim.algorithms.chord.history.LookupStatistics;
 import dsim.algorithms.chord.history.RingCheck;
 import dsim.algorithms.chord.history.RingView;
-import dsim.algorithms.chord.node.ChordConfig;
+import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;

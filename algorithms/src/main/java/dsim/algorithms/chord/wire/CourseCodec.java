@@ -6,9 +6,11 @@ import dsim.actor.Address;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
+import dsim.algorithms.chord.protocol.Dialect;
+import dsim.algorithms.chord.protocol.Dialect.Method;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.Peer;
-import dsim.algorithms.chord.wire.Dialect.Method;
+import dsim.algorithms.chord.protocol.WireFormat;
 import dsim.algorithms.pickle.PickleLimits;
 import dsim.algorithms.pickle.PickleReader;
 import dsim.algorithms.pickle.PickleWriter;
@@ -46,7 +48,7 @@ final class CourseCodec implements Codec<ChordMessage> {
         this.format = format;
         this.dialect = format.dialect();
         this.unknown = new Peer(Envelope.ANY, self);
-        this.reader = new PickleReader(PickleLimits.ofBytes(format.messages().frameLimit()));
+        this.reader = new PickleReader(PickleLimits.ofBytes(CourseTransport.LIMIT));
     }
 
     // ---- encoding
@@ -59,7 +61,7 @@ final class CourseCodec implements Codec<ChordMessage> {
         boolean isRequest = envelope.call() >= 0;
         byte[] pickle = PickleWriter.bytes(
                 isRequest ? request(envelope.body()) : answer(envelope.body()), PickleWriter.DEFAULT_PROTOCOL);
-        int limit = format.messages().frameLimit();
+        int limit = CourseTransport.LIMIT;
         if (pickle.length > limit) {
             throw new OversizeException(
                     "a message of " + pickle.length + " bytes, of which published nodes read " + limit);

@@ -2,6 +2,7 @@ package dsim.algorithms.chord.wire;
 
 import dsim.actor.Address;
 import dsim.algorithms.chord.protocol.ChordMessage;
+import dsim.algorithms.chord.protocol.WireFormat;
 import dsim.codec.Codec;
 import dsim.codec.Transport;
 
@@ -12,7 +13,7 @@ import dsim.codec.Transport;
 record CourseTransport(WireFormat format) implements Transport<ChordMessage> {
 
     /** Published nodes read no more bytes. */
-    private static final int LIMIT = 8192;
+    static final int LIMIT = 8192;
 
     @Override
     public int frameLimit() {

@@ -2,12 +2,12 @@ package dsim.algorithms.gossip.report;
 
 import dsim.actor.Address;
 import dsim.algorithm.Sentences;
-import dsim.algorithms.gossip.lab.LabObservation.GossipReceived;
-import dsim.algorithms.gossip.lab.LabObservation.Irregular;
-import dsim.algorithms.gossip.lab.LabObservation.ListReceived;
-import dsim.algorithms.gossip.lab.LabObservation.ListSent;
-import dsim.algorithms.gossip.lab.LabObservation.Registering;
-import dsim.algorithms.gossip.lab.LabObservation.SeedUnreachable;
+import dsim.algorithms.gossip.protocol.lab.LabObservation.GossipReceived;
+import dsim.algorithms.gossip.protocol.lab.LabObservation.Irregular;
+import dsim.algorithms.gossip.protocol.lab.LabObservation.ListReceived;
+import dsim.algorithms.gossip.protocol.lab.LabObservation.ListSent;
+import dsim.algorithms.gossip.protocol.lab.LabObservation.Registering;
+import dsim.algorithms.gossip.protocol.lab.LabObservation.SeedUnreachable;
 import dsim.document.Numbers;
 import java.util.stream.Collectors;
 

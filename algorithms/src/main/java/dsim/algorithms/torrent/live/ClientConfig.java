@@ -2,8 +2,8 @@ package dsim.algorithms.torrent.live;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Param;
+import dsim.algorithms.torrent.protocol.PeerConfig;
 import dsim.algorithms.torrent.protocol.TrackerTier;
-import dsim.algorithms.torrent.swarm.PeerConfig;
 import java.util.Optional;
 
 /** A peer that exchanges the content of a torrent file. */

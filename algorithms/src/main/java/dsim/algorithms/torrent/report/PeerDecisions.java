@@ -1,8 +1,8 @@
 package dsim.algorithms.torrent.report;
 
 import dsim.algorithms.torrent.protocol.PeerMessage;
-import dsim.algorithms.torrent.swarm.Selection;
-import dsim.algorithms.torrent.swarm.SwarmPeer;
+import dsim.algorithms.torrent.protocol.Selection;
+import dsim.algorithms.torrent.protocol.SwarmPeer;
 import dsim.trace.TraceEvent;
 import java.util.BitSet;
 import java.util.HashSet;

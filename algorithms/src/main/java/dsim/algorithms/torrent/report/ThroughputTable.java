@@ -6,7 +6,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithms.torrent.history.Distribution;
 import dsim.algorithms.torrent.history.Downloads;
 import dsim.algorithms.torrent.history.Downloads.Member;
-import dsim.algorithms.torrent.server.FileTransfer;
+import dsim.algorithms.torrent.protocol.FileTransfer;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Axis;

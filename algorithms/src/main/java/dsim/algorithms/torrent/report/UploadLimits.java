@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.torrent.history.Distribution;
-import dsim.algorithms.torrent.swarm.SwarmConfig;
+import dsim.algorithms.torrent.protocol.SwarmConfig;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Section;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.bitcoin.RealBlocks;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.ServedBlocks;
 import dsim.codec.MalformedMessageException;
 import dsim.codec.Schema;
 import dsim.random.Rng;

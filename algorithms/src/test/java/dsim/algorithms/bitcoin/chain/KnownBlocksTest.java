@@ -3,7 +3,7 @@ package dsim.algorithms.bitcoin.chain;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Range;
-import dsim.algorithms.bitcoin.client.ClientConfig;
+import dsim.algorithms.bitcoin.protocol.client.ClientConfig;
 import org.junit.jupiter.api.Test;
 
 class KnownBlocksTest {

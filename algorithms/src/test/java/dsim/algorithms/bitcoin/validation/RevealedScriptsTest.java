@@ -11,7 +11,7 @@ import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.OutPoint;
 import dsim.algorithms.bitcoin.chain.Script;
 import dsim.algorithms.bitcoin.chain.Transaction;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.script.ScriptType;
 import dsim.algorithms.bitcoin.script.Scripts;
 import dsim.algorithms.bitcoin.tamper.Redirection;

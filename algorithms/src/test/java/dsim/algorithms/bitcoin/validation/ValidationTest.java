@@ -7,7 +7,7 @@ import dsim.algorithms.bitcoin.RealBlocks;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
-import dsim.algorithms.bitcoin.peer.ServedBlocks;
+import dsim.algorithms.bitcoin.protocol.peer.ServedBlocks;
 import dsim.algorithms.bitcoin.script.CoinbaseScript;
 import dsim.algorithms.bitcoin.validation.Finding.Result;
 import java.util.Optional;

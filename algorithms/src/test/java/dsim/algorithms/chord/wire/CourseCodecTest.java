@@ -9,8 +9,10 @@ import dsim.actor.Address;
 import dsim.algorithms.chord.protocol.ChordMessage;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
+import dsim.algorithms.chord.protocol.Dialect;
 import dsim.algorithms.chord.protocol.Entry;
 import dsim.algorithms.chord.protocol.Peer;
+import dsim.algorithms.chord.protocol.WireFormat;
 import dsim.codec.ByteSink;
 import dsim.codec.Codec;
 import dsim.codec.MalformedMessageException;
@@ -40,7 +42,7 @@ class CourseCodecTest {
     }
 
     private static Codec<ChordMessage> codec() {
-        return FORMAT.messages().codec(SELF);
+        return ChordWire.of(FORMAT).codec(SELF);
     }
 
     private static String encoded(Codec<ChordMessage> codec, long call, Body body) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithms.chord.client.CsvTable;
+import dsim.algorithms.chord.table.CsvTable;
 import dsim.algorithms.pricefeed.table.QuoteScript;
 import dsim.reports.graphfile.AmbiguousEndsException;
 import dsim.reports.graphfile.GraphFile;

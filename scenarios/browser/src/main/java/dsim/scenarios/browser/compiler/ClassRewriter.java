@@ -38,7 +38,7 @@ final class ClassRewriter {
             "dsim/scenarios/program/watch/FactCheck.apply",
             "dsim/scenarios/program/watch/Prints.apply",
             "dsim/scenarios/program/watch/ProgramAppearances.apply",
-            "dsim/algorithms/bitcoin/peer/MainBlocks.searchFiles",
+            "dsim/algorithms/bitcoin/protocol/peer/MainBlocks.searchFiles",
             "dsim/algorithm/Algorithm$Builder.command",
             "com/google/common/collect/CollectSpliterators$1WithCharacteristics.trySplit",
             INSTANT + ".query");

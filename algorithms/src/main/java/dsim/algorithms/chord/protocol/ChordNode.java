@@ -1,0 +1,341 @@
+package dsim.algorithms.chord.protocol;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
+import dsim.actor.Actor;
+import dsim.actor.ActorFactory;
+import dsim.actor.Address;
+import dsim.actor.Context;
+import dsim.actor.DisconnectReason;
+import dsim.algorithm.GroupContext;
+import dsim.algorithms.chord.protocol.ChordConfig.Beginning;
+import dsim.algorithms.chord.protocol.ChordMessage.Action;
+import dsim.algorithms.chord.protocol.ChordMessage.Body;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Perform;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
+import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
+import dsim.algorithms.chord.protocol.ChordMessage.Leave;
+import dsim.algorithms.chord.protocol.ChordMessage.Request;
+import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * A Chord node: one member of the ring, or several virtual ones, and the requests of clients.
+ *
+ * <p>The node that owns a key gives each change a timestamp, and if copies differ, the newest copy wins. A removal is stored like a change,
+ * so that an older copy cannot bring the value back.
+ */
+public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
+
+    public sealed interface Timer {
+
+        record Silence(long call) implements Timer {}
+
+        /** A member repairs its pointers. */
+        record Stabilise(int member) implements Timer {}
+
+        /** The node could not join and tries again. */
+        record JoinAgain() implements Timer {}
+
+        /** A client repeats the requests that failed. */
+        record AskAgain() implements Timer {}
+
+        record RandomLookup() implements Timer {}
+
+        record Fail() implements Timer {}
+
+        record Return() implements Timer {}
+    }
+
+    private static final Duration JOIN_PAUSE = Duration.ofSeconds(1);
+
+    private final ChordConfig config;
+    private final Context<ChordMessage, Timer> context;
+    private final ClientHistory history;
+    private final ImmutableList<Address> nodes;
+    private final ImmutableList<Peer> ring;
+    private final IdSpace space;
+    private final Calls calls;
+    private final RingDiscovery discovery;
+
+    /** The member that has answered the discovery. */
+    private Optional<Address> discovered = Optional.empty();
+
+    private ImmutableList<Member> members;
+    private int sessions;
+    private int failedJoins;
+    private boolean isAway;
+
+    private ChordNode(
+            ChordConfig config,
+            ImmutableList<Address> nodes,
+            ImmutableList<Peer> ring,
+            ImmutableList<Peer> own,
+            Context<ChordMessage, Timer> context) {
+        this.config = config;
+        this.context = context;
+        this.history = new ClientHistory(context);
+        this.nodes = nodes;
+        this.ring = ring;
+        this.space = config.format().space();
+        this.calls = new Calls(context, config.answerWithin(), false, this::onRequest);
+        this.discovery = new RingDiscovery(calls, this::onDiscovery);
+        this.members = members(own);
+    }
+
+    private ImmutableList<Member> members(ImmutableList<Peer> own) {
+        return own.stream()
+                .map(self -> new Member(self, space, config, context, calls))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    public static ActorFactory<ChordMessage, Timer> factory(GroupContext<ChordConfig> group) {
+        ChordConfig config = group.config();
+        IdSpace space = config.format().space();
+        ImmutableList<Address> nodes = group.allNodes();
+        ImmutableListMultimap<Address, Peer> placed =
+                config.placement().members(nodes, config.virtual(), space, group.seed());
+        Function<Address, ImmutableList<Peer>> own =
+                node -> placed.containsKey(node) ? placed.get(node) : peers(space, config, node, node.toString());
+        ImmutableList<Peer> ring = config.begin() == Beginning.EMPTY
+                ? ImmutableList.of()
+                : nodes.stream()
+                        .flatMap(node -> own.apply(node).stream())
+                        .sorted(Comparator.comparing(Peer::id))
+                        .collect(ImmutableList.toImmutableList());
+        return config.isClassroom()
+                ? context -> new ClassroomNode(
+                        config,
+                        nodes,
+                        ring,
+                        placed.isEmpty()
+                                ? config.format().peer(context.self())
+                                : own.apply(context.self()).get(0),
+                        context)
+                : context -> new ChordNode(config, nodes, ring, own.apply(context.self()), context);
+    }
+
+    /** A node is identified by its address, its virtual members by the address and a number. */
+    private static ImmutableList<Peer> peers(IdSpace space, ChordConfig config, Address node, String name) {
+        return IntStream.range(0, config.virtual())
+                .mapToObj(k -> new Peer(space.hash(k == 0 ? name : name + "/" + k), node))
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    @Override
+    public void onStart() {
+        boolean isFirstStart = sessions == 0 && context.restoredState().isEmpty();
+        context.persist(true);
+        isAway = false;
+        if (isFirstStart && !ring.isEmpty()) {
+            members.forEach(member -> member.createWithin(ring));
+        } else if (isFirstStart && config.join().isEmpty() && context.self().equals(nodes.get(0))) {
+            startAsFirstNode();
+        } else {
+            join();
+        }
+        for (int i = 0; i < members.size(); i++) {
+            pause(i);
+        }
+        config.lookupEvery()
+                .ifPresent(mean -> context.setTimer(new Timer.RandomLookup(), exponential("lookups", mean)));
+        config.session().ifPresent(mean -> context.setTimer(new Timer.Fail(), exponential("session", mean)));
+    }
+
+    private void startAsFirstNode() {
+        if (context.hasOtherProcesses() && nodes.size() > 1) {
+            discovery.begin(members.get(0).self, nodes.subList(1, nodes.size()));
+        } else {
+            foundRing();
+        }
+    }
+
+    private void onDiscovery(Optional<Address> member) {
+        discovered = member;
+        if (member.isPresent()) {
+            join();
+        } else {
+            foundRing();
+        }
+    }
+
+    private Duration exponential(String purpose, Duration mean) {
+        return Duration.ofNanos((long) context.random(purpose).exponential((double) mean.toNanos()));
+    }
+
+    private void pause(int member) {
+        context.setTimer(
+                new Timer.Stabilise(member),
+                context.random("stabilise")
+                        .between(
+                                config.stabiliseEvery().low(),
+                                config.stabiliseEvery().high()));
+    }
+
+    /** Joins through the node that is configured, or any other. */
+    private void join() {
+        ImmutableList<Address> others =
+                nodes.stream().filter(node -> !node.equals(context.self())).collect(ImmutableList.toImmutableList());
+        if (config.join().isEmpty() && others.isEmpty()) {
+            foundRing();
+            return;
+        }
+        Address contact = config.join().orElseGet(() -> contactAmong(others));
+        members.stream()
+                .filter(member -> !member.isMember())
+                .forEach(member -> member.join(
+                        new Peer(Envelope.ANY, contact), () -> context.setTimer(new Timer.JoinAgain(), JOIN_PAUSE)));
+    }
+
+    /**
+     * A newcomer asks the first node, and a node that returns asks a random node. But in a ring that begins empty, that node may be down
+     * or no member yet. So every second attempt goes through the nodes in their order, because the earliest nodes have joined first.
+     */
+    private Address contactAmong(ImmutableList<Address> others) {
+        if (config.recover() && config.begin() == Beginning.EMPTY && sessions == 0 && failedJoins % 2 == 1) {
+            return others.get(failedJoins / 2 % others.size());
+        }
+        return sessions == 0 && context.restoredState().isEmpty()
+                ? discovered.orElse(nodes.get(0))
+                : context.random("contact").pick(others);
+    }
+
+    /** The further members of the first node join through the first one. */
+    private void foundRing() {
+        members.get(0).create();
+        members.stream()
+                .skip(1)
+                .forEach(member ->
+                        member.join(members.get(0).self, () -> context.setTimer(new Timer.JoinAgain(), JOIN_PAUSE)));
+    }
+
+    @Override
+    public void onMessage(Address from, ChordMessage message) {
+        boolean isAnswer = message instanceof Envelope envelope && envelope.call() < 0;
+        if (isAway) {
+            return;
+        } else if (discovery.isRunning() && !isAnswer) {
+            discovery.postpone(() -> onMessage(from, message));
+        } else if (message instanceof Envelope envelope) {
+            onEnvelope(from, envelope);
+        } else if (message instanceof Request request) {
+            perform(request.action(), answer -> {});
+        } else if (message instanceof Leave) {
+            members.stream().filter(Member::isMember).forEach(Member::leave);
+            isAway = true;
+        }
+    }
+
+    private void onEnvelope(Address from, Envelope envelope) {
+        if (envelope.call() < 0) {
+            calls.onAnswer(envelope);
+        } else if (envelope.body() instanceof Perform request) {
+            perform(request.action(), answer -> calls.answer(from, members.get(0).self, envelope, answer));
+        } else {
+            onRequest(
+                    envelope,
+                    answer -> {
+                        if (envelope.call() > 0) {
+                            calls.answer(from, members.get(0).self, envelope, answer);
+                        }
+                    },
+                    () -> {});
+        }
+    }
+
+    private void perform(Action action, Consumer<Performed> onAnswer) {
+        new ClientRequests(
+                        config, calls, members.get(0).self, (id, onResult) -> searchOwner(id, config.tries(), onResult))
+                .perform(action, history.begin(action, onAnswer));
+    }
+
+    private void onRequest(Envelope request, Consumer<Body> onAnswer, Runnable onSilence) {
+        for (Member member : members) {
+            boolean isAddressed =
+                    request.to().equals(Envelope.ANY) || request.to().equals(member.self.id());
+            if (isAddressed && member.isMember()) {
+                member.onRequest(request, onAnswer);
+                return;
+            }
+        }
+        onSilence.run();
+    }
+
+    /** Repeats a failed lookup after one timeout, in which the members notice a silent neighbour. */
+    private void searchOwner(BigInteger id, int tries, Consumer<LookupResult> onResult) {
+        search(id, found -> {
+            if (found.owner().isEmpty() && tries > 1) {
+                calls.afterTimeout(() -> searchOwner(id, tries - 1, onResult));
+            } else {
+                onResult.accept(found);
+            }
+        });
+    }
+
+    private void search(BigInteger id, Consumer<LookupResult> onResult) {
+        members.stream()
+                .filter(Member::isMember)
+                .findFirst()
+                .ifPresentOrElse(
+                        member -> member.search(id, found -> {
+                            context.emit(new LookedUp(member.self, id, found.owner(), found.path(), found.timeouts()));
+                            onResult.accept(found);
+                        }),
+                        () -> onResult.accept(new LookupResult(ImmutableList.of(), ImmutableList.of(), 0)));
+    }
+
+    // ---- timers
+
+    @Override
+    public void onTimer(Timer timer) {
+        if (timer instanceof Timer.Silence silence) {
+            calls.onSilence(silence.call());
+        } else if (timer instanceof Timer.Stabilise stabilise) {
+            Member member = members.get(stabilise.member());
+            if (member.isMember()) {
+                member.stabilise();
+            }
+            pause(stabilise.member());
+        } else if (timer instanceof Timer.JoinAgain) {
+            failedJoins++;
+            join();
+        } else if (timer instanceof Timer.RandomLookup) {
+            search(space.hash(Long.toString(context.random("keys").nextLong())), found -> {});
+            config.lookupEvery().ifPresent(mean -> context.setTimer(timer, exponential("lookups", mean)));
+        } else if (timer instanceof Timer.Fail) {
+            fail();
+        } else if (timer instanceof Timer.Return) {
+            sessions++;
+            boolean isRandom = config.placement().identifiers() == Placement.Identifiers.RANDOM;
+            long suffix = isRandom ? context.random("identifiers").nextLong() : sessions;
+            members = members(peers(space, config, context.self(), context.self() + "#" + suffix));
+            onStart();
+        }
+    }
+
+    /** The node comes back as another member, so that pointers to the old one stay wrong until they are repaired. */
+    private void fail() {
+        isAway = true;
+        calls.clear();
+        discovery.cancel();
+        members.stream().filter(Member::isMember).forEach(Member::forget);
+        for (int i = 0; i < members.size(); i++) {
+            context.cancelTimer(new Timer.Stabilise(i));
+        }
+        context.cancelTimer(new Timer.RandomLookup());
+        context.setTimer(new Timer.Return(), exponential("absence", config.absence()));
+    }
+
+    @Override
+    public void onDisconnect(Address peer, DisconnectReason why) {
+        if (why != DisconnectReason.CLOSED) {
+            calls.onDisconnect(peer);
+        }
+    }
+}

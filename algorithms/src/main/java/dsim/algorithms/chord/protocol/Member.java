@@ -1,0 +1,468 @@
+package dsim.algorithms.chord.protocol;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.actor.Context;
+import dsim.algorithms.chord.protocol.ChordConfig.Lookups;
+import dsim.algorithms.chord.protocol.ChordConfig.Rules;
+import dsim.algorithms.chord.protocol.ChordMessage.Body;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Copy;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Done;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Fetch;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Fetched;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.FindOwner;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.FindRecursively;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Found;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.FoundRecursively;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.GetNeighbours;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Leaving;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Neighbours;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Notify;
+import dsim.algorithms.chord.protocol.ChordMessage.Body.Store;
+import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
+import dsim.algorithms.chord.protocol.ChordNode.Timer;
+import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
+import dsim.algorithms.chord.protocol.ChordObservation.Left;
+import dsim.algorithms.chord.protocol.ChordObservation.Linked;
+import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
+import java.math.BigInteger;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * One member of the ring: its neighbours, fingers and entries.
+ *
+ * <p>Sources: I. Stoica et al., <i>Chord</i>, SIGCOMM 2001 and IEEE/ACM Trans. Networking 11(1), 2003. With {@link
+ * Rules#CORRECTED}: P. Zave, <i>Reasoning about identifier spaces: How to make Chord correct</i>, IEEE Trans. Software Engineering
+ * 43(12), 2017. Departures: a lookup ends when the owner has answered; a member that has lost all others asks them
+ * again.
+ */
+final class Member {
+
+    private static final int CANDIDATES = 8;
+    private static final int RECURSIVE_PATIENCE = 20;
+
+    final Peer self;
+    private final IdSpace space;
+    private final ChordConfig config;
+    private final Context<ChordMessage, Timer> context;
+    private final Calls calls;
+
+    private Optional<Peer> predecessor = Optional.empty();
+    private ImmutableList<Peer> successors = ImmutableList.of();
+
+    /** Entry k is the owner of id + 2^k, as far as is known; this member itself where nothing is known. */
+    private final Peer[] fingers;
+
+    private int nextFinger;
+
+    /** Former successors that did not answer, the latest first. */
+    private final Deque<Peer> silent = new ArrayDeque<>();
+
+    /** The fingers that observers know. */
+    private ImmutableList<Peer> emitted = ImmutableList.of();
+
+    private final EntryStore entries;
+
+    Member(Peer self, IdSpace space, ChordConfig config, Context<ChordMessage, Timer> context, Calls calls) {
+        this.self = self;
+        this.space = space;
+        this.config = config;
+        this.context = context;
+        this.calls = calls;
+        this.entries = new EntryStore(self, config, context, calls);
+        this.fingers = new Peer[space.bits()];
+        Arrays.fill(fingers, self);
+    }
+
+    boolean isMember() {
+        return !successors.isEmpty();
+    }
+
+    // ---- joining and leaving
+
+    /** Begins a ring of its own. */
+    void create() {
+        link(Optional.empty(), ImmutableList.of(self));
+    }
+
+    /**
+     * Becomes a member of a ring that is complete already.
+     *
+     * @param ring all members, in the order of their identifiers
+     */
+    void createWithin(ImmutableList<Peer> ring) {
+        int place = self.positionIn(ring);
+        int size = ring.size();
+        ImmutableList.Builder<Peer> next = ImmutableList.builder();
+        for (int i = 1; i <= Math.min(config.successors(), Math.max(1, size - 1)); i++) {
+            next.add(ring.get((place + i) % size));
+        }
+        Peer first = space.owner(space.fingerStart(self.id(), 0), ring);
+        int trivial = fingersUpTo(first.id());
+        for (int k = 0; k < fingers.length; k++) {
+            fingers[k] = k < trivial ? first : space.owner(space.fingerStart(self.id(), k), ring);
+        }
+        link(Optional.of(ring.get((place + size - 1) % size)), next.build());
+        emitFingers();
+    }
+
+    /** Joins through a member of which only the address may be known. */
+    void join(Peer contact, Runnable onFailure) {
+        enter(contact, () -> {
+            context.emit(new NotJoined(self, "no member answered"));
+            onFailure.run();
+        });
+    }
+
+    private void enter(Peer contact, Runnable onFailure) {
+        Search search = new Search(space, calls, self, self.id(), found -> {
+            ImmutableList<Peer> owners = found.owners();
+            if (owners.isEmpty() || owners.get(0).equals(self)) {
+                onFailure.run();
+            } else if (config.rules() == Rules.ORIGINAL) {
+                link(Optional.empty(), ImmutableList.of(owners.get(0)));
+            } else {
+                Peer successor = owners.get(0);
+                calls.ask(
+                        self,
+                        successor,
+                        new GetNeighbours(),
+                        answer -> {
+                            link(Optional.empty(), behind(successor, (Neighbours) answer));
+                            calls.send(self, successor, new Notify());
+                        },
+                        onFailure);
+            }
+        });
+        search.next(new Found(ImmutableList.of(), ImmutableList.of(contact)));
+    }
+
+    /** Leaves gracefully: links the neighbours to each other and sends the entries to the successor. */
+    void leave() {
+        successors.stream().filter(peer -> !peer.equals(self)).findFirst().ifPresent(next -> {
+            Entry.batches(entries.withoutCopies()).forEach(batch -> calls.send(self, next, new Store(batch)));
+            calls.send(self, next, new Leaving(predecessor, successors));
+        });
+        predecessor
+                .filter(peer -> !peer.equals(self))
+                .ifPresent(before -> calls.send(self, before, new Leaving(predecessor, successors)));
+        forget();
+    }
+
+    /** Ends the membership and deletes all entries. */
+    void forget() {
+        context.emit(new Left(self));
+        predecessor = Optional.empty();
+        successors = ImmutableList.of();
+        entries.clear();
+        Arrays.fill(fingers, self);
+    }
+
+    private void onLeaving(Peer leaver, Leaving leaving) {
+        ImmutableList<Peer> left = without(successors, leaver);
+        Iterable<Peer> next = successors.get(0).equals(leaver) ? leaving.successors() : ImmutableList.of();
+        Optional<Peer> before = predecessor.equals(Optional.of(leaver)) ? leaving.predecessor() : predecessor;
+        link(before.filter(peer -> !peer.equals(self)), list(Iterables.concat(next, left, ImmutableList.of(self))));
+    }
+
+    // ---- repairing the ring
+
+    /** Updates the successor, checks the predecessor and refreshes one finger. */
+    void stabilise() {
+        Peer successor = successors.get(0);
+        if (successor.equals(self)) {
+            predecessor.ifPresentOrElse(other -> link(predecessor, ImmutableList.of(other)), this::findRing);
+        } else {
+            calls.ask(
+                    self, successor, new GetNeighbours(), answer -> onSuccessor(successor, (Neighbours) answer), () -> {
+                        drop(successor);
+                        if (isMember() && !successors.get(0).equals(successor)) {
+                            stabilise();
+                        }
+                    });
+        }
+        predecessor
+                .filter(peer -> !peer.equals(self))
+                .ifPresent(before -> calls.ask(self, before, new GetNeighbours(), answer -> {}, () -> {
+                    if (predecessor.equals(Optional.of(before))) {
+                        link(Optional.empty(), successors);
+                    }
+                }));
+        refreshFinger();
+        entries.distribute(without(successors, self));
+    }
+
+    /** Asks the owner of a copy whether this member is still to hold it: others may have joined between them. */
+    private void checkCopies(BigInteger id) {
+        search(
+                id,
+                found -> found.owner()
+                        .ifPresent(owner -> calls.ask(
+                                self,
+                                owner,
+                                new GetNeighbours(),
+                                answer -> entries.onNeighbours(owner, (Neighbours) answer),
+                                () -> {})));
+    }
+
+    private void onSuccessor(Peer successor, Neighbours neighbours) {
+        if (!isMember() || !successors.get(0).equals(successor)) {
+            return;
+        }
+        ImmutableList<Peer> present = behind(successor, neighbours);
+        Optional<Peer> closer =
+                neighbours.predecessor().filter(peer -> space.isBetween(peer.id(), self.id(), successor.id()));
+        if (closer.isEmpty()) {
+            link(predecessor, present);
+            calls.send(self, successor, new Notify());
+        } else if (config.rules() == Rules.ORIGINAL || config.bug() == ChordConfig.Bug.UNCHECKED_POINTER) {
+            link(predecessor, list(Iterables.concat(ImmutableList.of(closer.get()), present)));
+            calls.send(self, closer.get(), new Notify());
+        } else {
+            link(predecessor, present);
+            calls.ask(
+                    self,
+                    closer.get(),
+                    new GetNeighbours(),
+                    answer -> {
+                        link(predecessor, behind(closer.get(), (Neighbours) answer));
+                        calls.send(self, closer.get(), new Notify());
+                    },
+                    () -> calls.send(self, successor, new Notify()));
+        }
+    }
+
+    private void onNotify(Peer candidate) {
+        if (predecessor.isEmpty()
+                || space.isBetween(candidate.id(), predecessor.get().id(), self.id())) {
+            link(Optional.of(candidate), successors);
+        }
+    }
+
+    /** Refreshes the next finger. A round over all of them also checks the copies. */
+    private void refreshFinger() {
+        int trivial = fingersUpTo(successors.get(0).id());
+        for (int k = 0; k < trivial && k < fingers.length; k++) {
+            fingers[k] = successors.get(0);
+        }
+        boolean isRoundOver = Math.max(trivial, nextFinger + 1) >= fingers.length;
+        if (isRoundOver) {
+            entries.farthestCopy().ifPresent(this::checkCopies);
+        }
+        if (trivial >= fingers.length) {
+            return;
+        }
+        nextFinger = isRoundOver ? trivial : Math.max(trivial, nextFinger + 1);
+        int k = config.refresh() == ChordConfig.Refresh.RANDOM
+                ? trivial + context.random("finger").below(fingers.length - trivial)
+                : nextFinger;
+        search(
+                space.fingerStart(self.id(), k),
+                found -> found.owner().ifPresent(owner -> {
+                    fingers[k] = owner;
+                    emitFingers();
+                }));
+    }
+
+    /** The number of fingers that start after this member, and at or before an identifier. */
+    private int fingersUpTo(BigInteger id) {
+        return space.distance(self.id(), id).bitLength();
+    }
+
+    private void emitFingers() {
+        List<Peer> others = new ArrayList<>();
+        for (Peer finger : fingers) {
+            if (!finger.equals(self) && !finger.equals(Iterables.getLast(others, self))) {
+                others.add(finger);
+            }
+        }
+        if (!others.equals(emitted)) {
+            emitted = ImmutableList.copyOf(others);
+            context.emit(new Fingers(self, emitted));
+        }
+    }
+
+    /** A member that is alone may have been cut off for a while only. */
+    private void findRing() {
+        if (!silent.isEmpty()) {
+            Peer former = silent.removeFirst();
+            silent.addLast(former);
+            enter(former, () -> {});
+        }
+    }
+
+    /** A peer does not answer: it is no neighbour and no finger any more. */
+    private void drop(Peer peer) {
+        for (int k = 0; k < fingers.length; k++) {
+            if (fingers[k].equals(peer)) {
+                fingers[k] = self;
+            }
+        }
+        if (config.rules() != Rules.ORIGINAL && !silent.contains(peer)) {
+            silent.addFirst(peer);
+            if (silent.size() > config.successors()) {
+                silent.removeLast();
+            }
+        }
+        ImmutableList<Peer> left = without(successors, peer);
+        link(predecessor.filter(before -> !before.equals(peer)), left.isEmpty() ? lastResort(peer) : left);
+    }
+
+    /** All successors are dead. The original protocol has no way back to the ring then. */
+    private ImmutableList<Peer> lastResort(Peer dead) {
+        Optional<Peer> other = Stream.concat(Arrays.stream(fingers), predecessor.stream())
+                .filter(peer -> !peer.equals(self) && !peer.equals(dead))
+                .findFirst();
+        return ImmutableList.of(other.map(peer -> config.rules() == Rules.ORIGINAL ? dead : peer)
+                .orElse(self));
+    }
+
+    private ImmutableList<Peer> behind(Peer successor, Neighbours neighbours) {
+        return list(Iterables.concat(ImmutableList.of(successor), neighbours.successors()));
+    }
+
+    /** A successor list: no peer twice, and nothing behind this member itself. */
+    private ImmutableList<Peer> list(Iterable<Peer> peers) {
+        List<Peer> list = new ArrayList<>();
+        for (Peer peer : peers) {
+            if (peer.equals(self) && !list.isEmpty() || list.size() == config.successors()) {
+                break;
+            } else if (!list.contains(peer)) {
+                list.add(peer);
+            }
+        }
+        return ImmutableList.copyOf(list);
+    }
+
+    private static ImmutableList<Peer> without(ImmutableList<Peer> peers, Peer one) {
+        return ImmutableList.copyOf(Iterables.filter(peers, peer -> !peer.equals(one)));
+    }
+
+    private void link(Optional<Peer> before, ImmutableList<Peer> next) {
+        if (!before.equals(predecessor) || !next.equals(successors)) {
+            boolean hasNewPredecessor = before.isPresent() && !before.equals(predecessor);
+            // A neighbour that fills a gap may have restarted, or joined during the failure, and so may lack entries.
+            boolean isGapFilled = (hasNewPredecessor && predecessor.isEmpty() && entries.hasHadPredecessor())
+                    || (silent.contains(next.get(0)) && !successors.contains(next.get(0)));
+            predecessor = before;
+            successors = next;
+            context.emit(new Linked(self, predecessor, successors));
+            if (hasNewPredecessor) {
+                entries.onPredecessor(before.get());
+            }
+            if (isGapFilled && config.recover()) {
+                entries.returnCopies();
+            }
+            entries.distribute(without(successors, self));
+        }
+    }
+
+    // ---- lookups
+
+    void search(BigInteger id, Consumer<LookupResult> onResult) {
+        Found own = closest(id);
+        if (config.lookups() == Lookups.ITERATIVE || !own.owners().isEmpty()) {
+            new Search(space, calls, self, id, onResult).next(own);
+            return;
+        }
+        long call = calls.await(
+                own.closer().get(0).address(),
+                config.answerWithin().multipliedBy(RECURSIVE_PATIENCE),
+                answer -> {
+                    FoundRecursively found = (FoundRecursively) answer;
+                    onResult.accept(new LookupResult(found.owners(), found.path(), 0));
+                },
+                () -> onResult.accept(LookupResult.FAILED));
+        passOn(new FindRecursively(id, self, call, ImmutableList.of()), own.closer());
+    }
+
+    private void passOn(FindRecursively lookup, ImmutableList<Peer> candidates) {
+        if (!candidates.isEmpty()) {
+            calls.ask(
+                    self,
+                    candidates.get(0),
+                    lookup,
+                    answer -> {},
+                    () -> passOn(lookup, candidates.subList(1, candidates.size())));
+        }
+    }
+
+    private void onFindRecursively(FindRecursively lookup) {
+        Found found = closest(lookup.id());
+        ImmutableList<Peer> path =
+                ImmutableList.<Peer>builder().addAll(lookup.path()).add(self).build();
+        if (!found.owners().isEmpty()) {
+            Envelope origin = new Envelope(self.id(), lookup.origin(), lookup.originCall(), lookup);
+            calls.answer(lookup.origin().address(), self, origin, new FoundRecursively(found.owners(), path));
+        } else {
+            passOn(new FindRecursively(lookup.id(), lookup.origin(), lookup.originCall(), path), found.closer());
+        }
+    }
+
+    /** The owner of an identifier if this member knows it, and members that are closer. */
+    Found closest(BigInteger id) {
+        if (owns(id)) {
+            return new Found(list(Iterables.concat(ImmutableList.of(self), successors)), ImmutableList.of());
+        }
+        List<Peer> closer = new ArrayList<>();
+        int highest = fingersUpTo(id) - 1;
+        for (int k = highest; k >= 0 && closer.size() < CANDIDATES; k--) {
+            if (k == highest || !fingers[k].equals(fingers[k + 1])) {
+                addCloser(fingers[k], id, closer);
+            }
+        }
+        successors.forEach(peer -> addCloser(peer, id, closer));
+        closer.sort(space.closestTo(id));
+        int owner = Iterables.indexOf(successors, peer -> space.isWithin(id, self.id(), peer.id()));
+        ImmutableList<Peer> owners = owner < 0 ? ImmutableList.of() : successors.subList(owner, successors.size());
+        return new Found(owners, ImmutableList.copyOf(closer));
+    }
+
+    private void addCloser(Peer peer, BigInteger id, List<Peer> closer) {
+        if (space.isBetween(peer.id(), self.id(), id) && !closer.contains(peer)) {
+            closer.add(peer);
+        }
+    }
+
+    private boolean owns(BigInteger id) {
+        return entries.owns(id) || successors.get(0).equals(self);
+    }
+
+    // ---- requests
+
+    /** Carries out a request of another member, and calls back if it has an answer. */
+    void onRequest(Envelope request, Consumer<Body> onAnswer) {
+        Body body = request.body();
+        if (body instanceof FindOwner find) {
+            onAnswer.accept(closest(find.id()));
+        } else if (body instanceof GetNeighbours) {
+            onAnswer.accept(new Neighbours(predecessor, successors));
+        } else if (body instanceof Fetch fetch) {
+            onAnswer.accept(new Fetched(entries.any(fetch.id())));
+        } else if (body instanceof Body.FetchKey fetch) {
+            onAnswer.accept(new Fetched(entries.get(fetch.id(), fetch.key())));
+        } else if (body instanceof FindRecursively lookup) {
+            onFindRecursively(lookup);
+            onAnswer.accept(new Done());
+        } else if (body instanceof Store store) {
+            entries.onStore(store.entries(), without(successors, self), () -> onAnswer.accept(new Done()));
+        } else if (body instanceof Copy copy) {
+            entries.onCopy(request.from(), copy.entries());
+            onAnswer.accept(new Done());
+        } else if (body instanceof Removal delete) {
+            ImmutableList<Entry> removal = ImmutableList.of(delete.entry());
+            entries.onStore(removal, without(successors, self), () -> onAnswer.accept(new Done()));
+        } else if (body instanceof Notify) {
+            onNotify(request.from());
+        } else if (body instanceof Leaving leaving) {
+            onLeaving(request.from(), leaving);
+        }
+    }
+}
