@@ -25,7 +25,7 @@ final class DegreeCounter {
     private final Map<String, Integer> numbers = new HashMap<>();
     private final ImmutableLongArray.Builder edges = ImmutableLongArray.builder();
     private final List<String> remarks = new ArrayList<>();
-    private String direction = "no direction stated";
+    private Optional<String> direction = Optional.empty();
     private Optional<String> doubt = Optional.empty();
     private int nodes;
     private long added;
@@ -93,12 +93,12 @@ final class DegreeCounter {
     }
 
     void directed(boolean isDirected) {
-        direction = isDirected ? "directed" : "undirected";
+        direction = Optional.of(isDirected ? "directed" : "undirected");
     }
 
     /** Records that sources and targets are different kinds of nodes. */
     void bipartite() {
-        direction = "bipartite";
+        direction = Optional.of("bipartite");
     }
 
     /** Adds a clause to the summary. */
@@ -135,7 +135,8 @@ final class DegreeCounter {
         }
         long repeated = sorted.length - links - loops;
         List<String> clauses = new ArrayList<>();
-        clauses.add(format + ", " + direction + ": the degrees of " + Numbers.counted(nodes, "node") + " with "
+        String kind = direction.map(stated -> format + ", " + stated).orElse(format);
+        clauses.add(kind + ": the degrees of " + Numbers.counted(nodes, "node") + " with "
                 + Numbers.counted(links, "undirected link"));
         if (repeated > 0) {
             clauses.add(Numbers.counted(repeated, "repeated or opposite edge") + " merged");
