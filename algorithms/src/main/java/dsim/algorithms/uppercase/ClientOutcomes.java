@@ -45,7 +45,7 @@ final class ClientOutcomes implements ReportObserver {
         } else if (event.subject() instanceof Answered answered) {
             add(event, "has its answer", ": \"" + Ascii.truncate(answered.text().strip(), TEXT_MAX, "…") + "\"");
         } else if (event.subject() instanceof Failed failed) {
-            add(event, "gives up", ": " + failed.reason());
+            add(event, "gives up", ": " + failed.explanation());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             add(event, "crashes", ", without an answer");
         }

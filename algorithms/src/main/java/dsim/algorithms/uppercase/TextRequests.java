@@ -27,9 +27,9 @@ final class TextRequests implements RequestTracker {
             requests.complete(request);
         } else if (request != null && event.subject() instanceof Failed failed) {
             if (failed.reason().contains(DisconnectReason.REFUSED.description())) {
-                requests.refuse(request, failed.reason());
+                requests.refuse(request, failed.explanation());
             } else {
-                requests.leaveUnanswered(request, failed.reason());
+                requests.leaveUnanswered(request, failed.explanation());
             }
         }
     }

@@ -31,7 +31,7 @@ public final class Uppercase implements AlgorithmProvider {
     private static final Sentences SENTENCES = new Sentences()
             .on(Asked.class, (node, asked) -> node + " asks " + asked.server().name())
             .on(Answered.class, (node, answered) -> node + " receives: " + answered.text())
-            .on(Failed.class, (node, failed) -> node + " gives up: " + failed.reason())
+            .on(Failed.class, (node, failed) -> node + " gives up: " + failed.explanation())
             .on(
                     Cut.class,
                     (node, cut) -> node + " misses " + Numbers.counted(cut.bytes(), "byte") + ": programs read "

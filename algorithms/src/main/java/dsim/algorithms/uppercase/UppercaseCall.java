@@ -37,7 +37,7 @@ final class UppercaseCall implements LiveObserver {
             answer = Optional.of(answered.text());
             isAnswered = true;
         } else if (event.subject() instanceof Failed failed) {
-            failure = Optional.of("no answer from " + config.server() + ": " + failed.reason());
+            failure = Optional.of("no answer from " + config.server() + ": " + failed.explanation());
         }
     }
 
