@@ -25,6 +25,9 @@ final class ColumnPair {
     /** A count is unlikely if it differs by this factor from its expected value. */
     private static final double CHANCE_FACTOR = 4;
 
+    /** The weight of a strong sign. A weak sign weighs 1. */
+    private static final int STRONG = 2;
+
     /** The weight of a strong sign and a weak sign together. */
     private static final int PLAUSIBLE = 3;
 
@@ -76,7 +79,10 @@ final class ColumnPair {
     }
 
     private int weighSigns() {
-        if (isOneToOne() || left.isSorted() && right.isSorted()) {
+        boolean areSorted = left.isSorted() && right.isSorted();
+        if (areSorted && mayBeTree() && (left.namesParents() || right.namesParents())) {
+            return STRONG; // only a title tells a tree that is numbered level by level from two counters
+        } else if (isOneToOne() || areSorted) {
             return loops == 0 && hasSameNodes() ? 1 : 0; // a path, or two counters
         } else if (hasNames() && sharesValues()) {
             return SHARED_NAMES;
@@ -89,7 +95,7 @@ final class ColumnPair {
         boolean areAlike = mayBeConnected && hasSameNodes() && (sharesByDesign || left.hasHubs() == right.hasHubs());
         int strongSigns = Booleans.countTrue(sharesByDesign, hasUnlikelyRepetitions(edges));
         int weakSigns = Booleans.countTrue(areAlike, left.hasHubs() || right.hasHubs());
-        return 2 * strongSigns + weakSigns;
+        return STRONG * strongSigns + weakSigns;
     }
 
     boolean sharesValues() {

@@ -67,6 +67,15 @@ final class ColumnValues {
         return distinct() == cells.size();
     }
 
+    /** Whether the title and the values suggest that the column numbers the rows. */
+    boolean isRowId() {
+        return isKey() && Cells.key(name).matches("(edge|row)?(id|index|nr|no|number)");
+    }
+
+    boolean namesParents() {
+        return Cells.key(name).startsWith("parent");
+    }
+
     /** Whether the numbers never fall, like times or rounds. */
     boolean isSorted() {
         return isNumeric() && IntStream.range(1, cells.size()).allMatch(row -> numberIn(row - 1) <= numberIn(row));

@@ -50,7 +50,7 @@ final class EndsByValues {
                         index, header.map(names -> names.cell(index)).orElse(""), rows))
                 .toList();
         this.candidates = columns.stream()
-                .filter(column -> !column.isAttribute() && !isIndex(column) && column.distinct() > 1)
+                .filter(column -> !column.isAttribute() && !isIndex(column) && !isCopy(column) && column.distinct() > 1)
                 .toList();
         for (int left = 0; left < candidates.size(); left++) {
             for (ColumnValues right : candidates.subList(left + 1, candidates.size())) {
@@ -70,6 +70,12 @@ final class EndsByValues {
                 && columns.stream()
                         .noneMatch(
                                 other -> other.index != column.index && new ColumnPair(column, other).sharesValues());
+    }
+
+    private boolean isCopy(ColumnValues column) {
+        return columns.stream()
+                .anyMatch(other ->
+                        other.index < column.index && !other.isAttribute() && other.cells.equals(column.cells));
     }
 
     /** Whether two columns clearly contain the same nodes, so that the table may be an edge list. */
@@ -131,9 +137,13 @@ final class EndsByValues {
         if (pair.left.isAttribute() || pair.right.isAttribute()) {
             return pair.left.isAttribute() && pair.right.isAttribute() && pair.isConvincing();
         }
-        boolean mayBeginWithIds = laterColumns().count() > 1 || pair.left.isKey() && !pair.left.name.isEmpty();
-        boolean isTree = pair.mayBeTree() && !mayBeginWithIds;
-        return pair.hasKey() && (pair.fewestValues() == 1 || isTree || pair.isOneToOne() && pair.evidence > 0);
+        boolean hasLaterHubs = laterColumns().anyMatch(ColumnValues::hasHubs);
+        if (pair.isOneToOne() && pair.fewestValues() > 1) {
+            return pair.hasKey() && (pair.evidence > 0 || pair.mayBeTree()) && !hasLaterHubs; // a path or a ring
+        }
+        boolean mayPrecedeEnds = hasLaterHubs && laterColumns().count() > 1;
+        boolean isTree = pair.mayBeTree() && !mayPrecedeEnds && !pair.left.isRowId() && !pair.right.isRowId();
+        return pair.hasKey() && (pair.fewestValues() == 1 || isTree);
     }
 
     private Stream<ColumnValues> laterColumns() {

@@ -23,12 +23,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One graph, written with any further columns in any position, gives its degrees or a refusal, and never other degrees. */
@@ -117,6 +119,65 @@ class FurtherColumnsLawTest {
             assertEquals(
                     degreesOf(edges), degreesIn(read(String.join("\n", rows)).tally()));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"child parent ms, C P W", "id parent_id ms, C P W", "node via ms, C P W", "'', C P W W"})
+    void readsATreeThatIsNumberedLevelByLevel(String header, String layout) {
+        assertEquals(
+                degreesOf(levels()), degreesIn(read(header + levelsAs(layout)).tally()));
+    }
+
+    /** By their values, the rows of such a tree equal the numbered rows of a sorted bipartite list. */
+    @ParameterizedTest
+    @CsvSource({"parent ms child, P W C", "ms parent child, W P C", "id user item, C P W", "user id item, P C W"})
+    void refusesFirstColumnsIfTheTitlesSpeakAgainstThem(String header, String layout) {
+        assertThrows(AmbiguousEndsException.class, () -> read(header + levelsAs(layout)));
+    }
+
+    @Test
+    void readsATreeWhoseEdgesHaveTheNumbersOfItsChildren() {
+        Random random = new Random(1);
+        List<Edge> edges = IntStream.range(1, 500)
+                .mapToObj(child -> new Edge(child, random.nextInt(child)))
+                .toList();
+        String table = edges.stream()
+                .map(edge -> edge.source() + " " + edge.target() + " " + edge.source())
+                .collect(Collectors.joining("\n"));
+
+        assertEquals(degreesOf(edges), degreesIn(read(table).tally()));
+    }
+
+    @Test
+    void takesNoIdsAndChildrenForARing() {
+        Random random = new Random(1);
+        String table = IntStream.range(1, 500)
+                .mapToObj(id -> id + " " + (501 - id) + " " + popular(100, random))
+                .collect(Collectors.joining("\n"));
+
+        assertThrows(AmbiguousEndsException.class, () -> read(table));
+    }
+
+    /** A tree in which every tenth node has 20 children, and the other nodes have one. */
+    private static List<Edge> levels() {
+        List<Edge> edges = new ArrayList<>();
+        for (int parent = 0; parent < 100; parent++) {
+            for (int children = parent % 10 == 0 ? 20 : 1; children > 0; children--) {
+                edges.add(new Edge(parent, edges.size() + 1));
+            }
+        }
+        return edges;
+    }
+
+    /** Writes a row for each edge, with the parent for P, the child for C and a random weight for each W. */
+    private static String levelsAs(String layout) {
+        Random random = new Random(1);
+        String rows = levels().stream()
+                .map(edge -> "\n"
+                        + layout.replace("P", Integer.toString(edge.source()))
+                                .replace("C", Integer.toString(edge.target())))
+                .collect(Collectors.joining());
+        return Pattern.compile("W").matcher(rows).replaceAll(any -> Integer.toString(5 + random.nextInt(200)));
     }
 
     @Test
