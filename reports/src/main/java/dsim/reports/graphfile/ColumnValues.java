@@ -69,7 +69,7 @@ final class ColumnValues {
 
     /** Whether the title and the values suggest that the column numbers the rows. */
     boolean isRowId() {
-        return isKey() && Cells.key(name).matches("(edge|row)?(id|index|nr|no|number)");
+        return isKey() && Cells.key(name).matches(".*(id|index|nr|no|number)");
     }
 
     boolean namesParents() {

@@ -95,7 +95,9 @@ final class EndsByValues {
             boolean hasOneEnd = usual.left.isAttribute() != usual.right.isAttribute();
             if (hasOneEnd && !columns.stream().skip(2).allMatch(ColumnValues::isAttribute)) {
                 throw refusal(usual); // the other end may be an empty column, or the centre of a star
-            } else if (usual.left.isAttribute() || usual.right.isAttribute()) {
+            } else if (usual.left.isAttribute()
+                    || usual.right.isAttribute()
+                    || columns.stream().anyMatch(this::isCopy)) {
                 notice.accept(taken(usual, ""));
             }
             return usual.ends();
@@ -137,11 +139,11 @@ final class EndsByValues {
         if (pair.left.isAttribute() || pair.right.isAttribute()) {
             return pair.left.isAttribute() && pair.right.isAttribute() && pair.isConvincing();
         }
-        boolean hasLaterHubs = laterColumns().anyMatch(ColumnValues::hasHubs);
         if (pair.isOneToOne() && pair.fewestValues() > 1) {
+            boolean hasLaterHubs = laterColumns().anyMatch(ColumnValues::hasHubs);
             return pair.hasKey() && (pair.evidence > 0 || pair.mayBeTree()) && !hasLaterHubs; // a path or a ring
         }
-        boolean mayPrecedeEnds = hasLaterHubs && laterColumns().count() > 1;
+        boolean mayPrecedeEnds = pairs.stream().anyMatch(later -> !pair.contains(later.left) && later.evidence > 0);
         boolean isTree = pair.mayBeTree() && !mayPrecedeEnds && !pair.left.isRowId() && !pair.right.isRowId();
         return pair.hasKey() && (pair.fewestValues() == 1 || isTree);
     }

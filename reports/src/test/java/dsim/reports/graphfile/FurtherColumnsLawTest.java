@@ -122,7 +122,7 @@ class FurtherColumnsLawTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"child parent ms, C P W", "id parent_id ms, C P W", "node via ms, C P W", "'', C P W W"})
+    @CsvSource({"child parent ms, C P W", "id parent_id ms, C P W", "node via ms, C P W", "'', C P W 70W"})
     void readsATreeThatIsNumberedLevelByLevel(String header, String layout) {
         assertEquals(
                 degreesOf(levels()), degreesIn(read(header + levelsAs(layout)).tally()));
@@ -130,8 +130,14 @@ class FurtherColumnsLawTest {
 
     /** By their values, the rows of such a tree equal the numbered rows of a sorted bipartite list. */
     @ParameterizedTest
-    @CsvSource({"parent ms child, P W C", "ms parent child, W P C", "id user item, C P W", "user id item, P C W"})
-    void refusesFirstColumnsIfTheTitlesSpeakAgainstThem(String header, String layout) {
+    @CsvSource({
+        "parent ms child, P W C",
+        "ms parent child, W P C",
+        "event_id user item, C P W",
+        "msg step a b, C P W W",
+        "user id item, P C W"
+    })
+    void refusesFirstColumnsThatHaveARival(String header, String layout) {
         assertThrows(AmbiguousEndsException.class, () -> read(header + levelsAs(layout)));
     }
 
@@ -146,6 +152,7 @@ class FurtherColumnsLawTest {
                 .collect(Collectors.joining("\n"));
 
         assertEquals(degreesOf(edges), degreesIn(read(table).tally()));
+        assertTrue(read(table).doubt().isPresent());
     }
 
     @Test
