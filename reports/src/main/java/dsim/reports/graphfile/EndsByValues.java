@@ -72,10 +72,12 @@ final class EndsByValues {
                                 other -> other.index != column.index && new ColumnPair(column, other).sharesValues());
     }
 
+    /** Whether a column may contain nodes, but only repeats an earlier column. */
     private boolean isCopy(ColumnValues column) {
-        return columns.stream()
-                .anyMatch(other ->
-                        other.index < column.index && !other.isAttribute() && other.cells.equals(column.cells));
+        return column.distinct() > 1
+                && columns.stream()
+                        .anyMatch(other ->
+                                other.index < column.index && !other.isAttribute() && other.cells.equals(column.cells));
     }
 
     /** Whether two columns clearly contain the same nodes, so that the table may be an edge list. */

@@ -156,6 +156,11 @@ class FurtherColumnsLawTest {
     }
 
     @Test
+    void hasNoDoubtBecauseOfEqualConstants() {
+        assertTrue(read(levelsAs("C P 1 1")).doubt().isEmpty());
+    }
+
+    @Test
     void takesNoIdsAndChildrenForARing() {
         Random random = new Random(1);
         String table = IntStream.range(1, 500)
