@@ -1,8 +1,8 @@
 package dsim.algorithms.bully;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithms.election.ElectionCost;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.history.ElectionCost;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.trace.Routine;
 
 /** Messages between Bully nodes. */

@@ -6,9 +6,9 @@ import dsim.algorithms.bully.BullyMessage.Coordinator;
 import dsim.algorithms.bully.BullyMessage.Election;
 import dsim.algorithms.bully.BullyMessage.Ok;
 import dsim.algorithms.bully.BullyMessage.Probe;
-import dsim.algorithms.election.Electorate;
-import dsim.algorithms.election.OppositeOrders;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.OppositeOrders;
+import dsim.algorithms.election.protocol.ProcessId;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -7,12 +7,12 @@ import dsim.actor.Context;
 import dsim.algorithms.changroberts.ChangRobertsMessage.Coordinator;
 import dsim.algorithms.changroberts.ChangRobertsMessage.Election;
 import dsim.algorithms.changroberts.ChangRobertsMessage.StartElection;
-import dsim.algorithms.election.ElectionObservation.Joined;
-import dsim.algorithms.election.Electorate;
-import dsim.algorithms.election.InitialLeader;
-import dsim.algorithms.election.KnownLeader;
-import dsim.algorithms.election.ProcessId;
-import dsim.algorithms.election.Strangers;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.InitialLeader;
+import dsim.algorithms.election.protocol.KnownLeader;
+import dsim.algorithms.election.protocol.ProcessId;
+import dsim.algorithms.election.protocol.Strangers;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package dsim.algorithms.changroberts;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithms.election.ElectionCost;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.history.ElectionCost;
+import dsim.algorithms.election.protocol.ProcessId;
 
 /** Messages from a node to the next one on the ring. */
 public sealed interface ChangRobertsMessage {

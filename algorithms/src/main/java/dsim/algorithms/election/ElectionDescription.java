@@ -7,13 +7,25 @@ import static dsim.fault.FaultKind.PAUSE;
 import static dsim.fault.FaultKind.POWER_LOSS;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.MetricDefinition.Unit;
 import dsim.algorithm.Tolerance;
+import dsim.algorithms.election.history.AgreementShare;
+import dsim.algorithms.election.history.AtMostOneLeader;
+import dsim.algorithms.election.history.ElectionChecks;
+import dsim.algorithms.election.history.ElectionMessages;
+import dsim.algorithms.election.history.ElectionRequests;
+import dsim.algorithms.election.history.FirstElection;
+import dsim.algorithms.election.history.LeaderlessPeriods;
+import dsim.algorithms.election.history.Leadership;
+import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.algorithms.election.protocol.ElectionOptions;
+import dsim.algorithms.election.protocol.ProcessId;
+import dsim.algorithms.election.report.ElectionAppearances;
+import dsim.algorithms.election.report.ElectionTable;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.fault.FaultKind;
@@ -24,11 +36,6 @@ import java.util.function.Function;
 
 /** The parts that the descriptions of all elections share. */
 public final class ElectionDescription {
-
-    static final Aggregate<Leadership> LEADERSHIP = new Aggregate<>(Leadership::new);
-
-    static final Aggregate<LeaderlessPeriods> PERIODS =
-            new Aggregate<>(shared -> new LeaderlessPeriods(shared.of(LEADERSHIP)));
 
     private ElectionDescription() {}
 
@@ -44,18 +51,19 @@ public final class ElectionDescription {
             ImmutableMap<Class<?>, String> counted,
             ImmutableMap<Class<?>, String> others) {
         return election -> election.identity(ProcessId.class)
-                .role("leader", "a live node that considers itself the leader", LEADERSHIP)
+                .role("leader", "a live node that considers itself the leader", Leadership.OF_RUN)
                 .check(
                         "at-most-one-leader",
                         "two live nodes never lead together for longer than a handover takes."
                                 + " The check is vacuous if no node has led, or if there is only one member",
-                        (run, shared) -> new AtMostOneLeader(shared.of(LEADERSHIP), longest(run, handoverWithin)),
+                        (run, shared) ->
+                                new AtMostOneLeader(shared.of(Leadership.OF_RUN), longest(run, handoverWithin)),
                         Trait.INVARIANT)
                 .check(
                         "leader-agreed",
                         "one node leads and all live nodes know it."
                                 + " The check is vacuous if a running node has not joined, or if only one node runs and it did not have to take over",
-                        (run, shared) -> ElectionChecks.leaderAgreed(shared.of(LEADERSHIP))
+                        (run, shared) -> ElectionChecks.leaderAgreed(shared.of(Leadership.OF_RUN))
                                 .covering(run.nodes(), ElectionObservation.Joined.class::isInstance))
                 .check(
                         "lower-never-leads",
@@ -70,12 +78,12 @@ public final class ElectionDescription {
                 .check(
                         "two-leaders",
                         "two live nodes lead at once. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.twoLeaders(shared.of(LEADERSHIP)),
+                        (run, shared) -> ElectionChecks.twoLeaders(shared.of(Leadership.OF_RUN)),
                         Trait.TEMPORARY)
                 .check(
                         "has-leader",
                         "a live node leads, whether or not the others know it. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.hasLeader(shared.of(LEADERSHIP)),
+                        (run, shared) -> ElectionChecks.hasLeader(shared.of(Leadership.OF_RUN)),
                         Trait.GIVES_WAY)
                 .appearances(run -> new ElectionAppearances())
                 .reportOfAggregates("elections", run -> new ElectionTable(run, counted, others))
@@ -84,19 +92,19 @@ public final class ElectionDescription {
                         Unit.COUNT,
                         "election messages by type; those to dead nodes separately",
                         () -> new ElectionMessages(counted, others))
-                .metric(PERIODS.metric(
+                .metric(LeaderlessPeriods.OF_RUN.metric(
                         "election.duration",
                         Unit.SECONDS,
                         "longest time from a missed leader until all nodes agree",
                         LeaderlessPeriods::duration))
                 .timeout("election.duration", handoverWithin)
-                .metric(PERIODS.metric(
+                .metric(LeaderlessPeriods.OF_RUN.metric(
                         "election.count",
                         Unit.COUNT,
                         "elections; its parts count the periods without a leader, the periods that ended in agreement, and the elections that single nodes began",
                         LeaderlessPeriods::count))
                 .metric(AgreementShare.definition(shared -> {
-                    Leadership leadership = shared.of(LEADERSHIP);
+                    Leadership leadership = shared.of(Leadership.OF_RUN);
                     return new AgreementShare(() -> leadership.live() > 0, leadership::hasCommonLeader);
                 }));
     }
@@ -116,7 +124,7 @@ public final class ElectionDescription {
                 FirstElection.NAME,
                 "messages until the first election ends in agreement, including acknowledgements and probes",
                 Unit.COUNT,
-                shared -> new FirstElection(shared.of(LEADERSHIP), messages, others));
+                shared -> new FirstElection(shared.of(Leadership.OF_RUN), messages, others));
     }
 
     private static <C> Duration longest(Deployment<C> run, Function<C, Duration> handoverWithin) {

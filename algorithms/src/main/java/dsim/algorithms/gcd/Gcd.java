@@ -18,7 +18,7 @@ import dsim.algorithm.GroupContext;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.election.ElectionDescription;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.history.GcdTheory;
 import dsim.algorithms.gcd.history.Greetings;
 import dsim.algorithms.gcd.history.GroupHistory;

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
-import dsim.algorithms.election.AgreementShare;
+import dsim.algorithms.election.history.AgreementShare;
 import dsim.algorithms.raft.RaftMessage.AppendEntries;
 import dsim.algorithms.raft.RaftMessage.OfTerm;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;

@@ -1,6 +1,6 @@
 package dsim.algorithms.ring;
 
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 
 /**
  * One lap of a message round the ring. Laps of a starter are numbered: odd numbers collect the live nodes, the following even

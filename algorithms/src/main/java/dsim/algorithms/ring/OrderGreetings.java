@@ -2,10 +2,10 @@ package dsim.algorithms.ring;
 
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.algorithms.election.Electorate;
-import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.election.OppositeOrders;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.OppositeOrders;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.ring.RingMessage.Ack;
 
 /**

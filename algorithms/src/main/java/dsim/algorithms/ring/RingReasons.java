@@ -1,12 +1,12 @@
 package dsim.algorithms.ring;
 
 import dsim.algorithm.Deployment;
-import dsim.algorithms.election.ElectionAppearances;
-import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
-import dsim.algorithms.election.ElectionObservation.BecameLeader;
-import dsim.algorithms.election.ElectionObservation.Joined;
-import dsim.algorithms.election.ElectionReasons;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
+import dsim.algorithms.election.protocol.ProcessId;
+import dsim.algorithms.election.report.ElectionAppearances;
+import dsim.algorithms.election.report.ElectionReasons;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.List;

@@ -6,12 +6,12 @@ import static dsim.algorithms.election.Processes.upTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.algorithms.changroberts.ChangRobertsMessage.StartElection;
-import dsim.algorithms.election.ElectionNarration;
-import dsim.algorithms.election.ElectionOptions;
-import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.SmallWorld;
 import dsim.algorithms.election.SmallWorld.Refusal;
+import dsim.algorithms.election.protocol.ElectionOptions;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.InitialLeader;
+import dsim.algorithms.election.report.ElectionNarration;
 import dsim.codec.Transport;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.Member;
+import dsim.algorithms.election.protocol.ProcessId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -2,6 +2,11 @@ package dsim.algorithms.election;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.algorithms.election.protocol.ElectionOptions;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.Member;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.codec.Transport;
 import java.util.stream.IntStream;
 

@@ -1,6 +1,9 @@
 package dsim.algorithms.election;
 
 import dsim.actor.Address;
+import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;

@@ -3,10 +3,10 @@ package dsim.algorithms.ring;
 import static dsim.algorithms.election.Processes.USUAL;
 import static dsim.algorithms.election.Processes.electorate;
 
-import dsim.algorithms.election.Electorate;
-import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.election.InitialLeader;
 import dsim.algorithms.election.Storm;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.random.Rng;

@@ -6,9 +6,9 @@ import static dsim.algorithms.election.Processes.p;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.election.InitialLeader;
-import dsim.algorithms.election.ProcessId;
 import dsim.algorithms.election.Samples;
+import dsim.algorithms.election.protocol.InitialLeader;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.ring.RingMessage.Ack;
 import dsim.algorithms.ring.RingMessage.Coordinator;
 import dsim.algorithms.ring.RingMessage.Election;

@@ -12,13 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
-import dsim.algorithms.election.ElectionChecks;
-import dsim.algorithms.election.ElectionMessages;
-import dsim.algorithms.election.Electorate;
-import dsim.algorithms.election.InitialLeader;
-import dsim.algorithms.election.Leadership;
 import dsim.algorithms.election.SmallWorld;
 import dsim.algorithms.election.SmallWorld.Refusal;
+import dsim.algorithms.election.history.ElectionChecks;
+import dsim.algorithms.election.history.ElectionMessages;
+import dsim.algorithms.election.history.Leadership;
+import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.algorithms.ring.RingElection.Timer;
 import dsim.algorithms.ring.RingMessage.StartElection;
 import dsim.check.Condition;

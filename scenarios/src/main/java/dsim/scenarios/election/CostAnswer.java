@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
-import dsim.algorithms.election.ElectionVerbs;
+import dsim.algorithms.election.history.ElectionVerbs;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.scenarios.election.ElectionCount.Ending;

@@ -3,7 +3,7 @@ package dsim.scenarios.election;
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.election.ElectionVerbs;
+import dsim.algorithms.election.history.ElectionVerbs;
 import dsim.check.Metric;
 import dsim.trace.MessageTypes;
 import dsim.trace.Routine;

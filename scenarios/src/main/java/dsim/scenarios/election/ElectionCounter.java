@@ -8,7 +8,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.math.LongMath;
 import dsim.actor.Address;
 import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.check.Condition;
 import dsim.check.RoleTracker;
 import dsim.document.Numbers;

@@ -2,7 +2,7 @@ package dsim.scenarios.election;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.election.UncountedMessages;
+import dsim.algorithms.election.history.UncountedMessages;
 import dsim.fault.Fault;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;

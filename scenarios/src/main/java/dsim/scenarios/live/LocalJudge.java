@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.election.ElectionMessages;
+import dsim.algorithms.election.history.ElectionMessages;
 import dsim.algorithms.raft.RaftMessage;
 import dsim.check.Judged;
 import dsim.check.Metric;

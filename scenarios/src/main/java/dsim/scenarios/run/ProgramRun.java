@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.algorithm.MetricDefinition;
-import dsim.algorithms.election.UncountedMessages;
+import dsim.algorithms.election.history.UncountedMessages;
 import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Answer;

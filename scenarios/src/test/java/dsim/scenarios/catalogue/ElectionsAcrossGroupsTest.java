@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.bully.BullyTheory;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.ring.RingTheory;
 import dsim.document.Status;
 import dsim.scenarios.compile.ParseResult;

@@ -2,7 +2,7 @@ package dsim.scenarios.catalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dsim.algorithms.election.ElectionCost;
+import dsim.algorithms.election.history.ElectionCost;
 import dsim.algorithms.gcd.history.GcdTheory;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.algorithms.election.ElectionObservation.BecameLeader;
-import dsim.algorithms.election.ElectionObservation.ElectionRestarted;
-import dsim.algorithms.election.ElectionObservation.ElectionStarted;
-import dsim.algorithms.election.ElectionObservation.Joined;
+import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
+import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.ring.RingMessage;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Range;
-import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;

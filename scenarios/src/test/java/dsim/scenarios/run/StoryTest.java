@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
-import dsim.algorithms.election.ElectionObservation;
+import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.document.Answer;
 import dsim.random.Seed;
 import dsim.scenarios.compile.Overrides;

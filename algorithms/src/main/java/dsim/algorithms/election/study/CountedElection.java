@@ -1,7 +1,7 @@
 package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.election.ElectionCost;
+import dsim.algorithms.election.history.ElectionCost;
 import dsim.algorithms.election.study.ElectionTrial.Role;
 import java.util.Optional;
 

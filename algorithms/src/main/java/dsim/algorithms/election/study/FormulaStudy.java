@@ -10,7 +10,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multimaps;
 import dsim.algorithm.Trials;
 import dsim.algorithm.advice.Invocation;
-import dsim.algorithms.election.ElectionCost;
+import dsim.algorithms.election.history.ElectionCost;
 import dsim.document.Document;
 import dsim.random.Seed;
 import java.util.ArrayList;

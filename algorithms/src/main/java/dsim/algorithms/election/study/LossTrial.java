@@ -2,9 +2,9 @@ package dsim.algorithms.election.study;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.advice.SeededTrials;
-import dsim.algorithms.election.AgreementShare;
-import dsim.algorithms.election.ElectionCost;
-import dsim.algorithms.election.FirstElection;
+import dsim.algorithms.election.history.AgreementShare;
+import dsim.algorithms.election.history.ElectionCost;
+import dsim.algorithms.election.history.FirstElection;
 import dsim.check.Measurement;
 import dsim.random.Seed;
 import java.math.BigDecimal;

@@ -3,7 +3,7 @@ package dsim.algorithms.gcd.history;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.algorithms.gcd.protocol.KnownMembers;
 import dsim.trace.TraceEvent;

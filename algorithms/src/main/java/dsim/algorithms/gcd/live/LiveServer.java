@@ -3,7 +3,7 @@ package dsim.algorithms.gcd.live;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Param;
-import dsim.algorithms.election.IdOrder;
+import dsim.algorithms.election.protocol.IdOrder;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
-import dsim.algorithms.election.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.network.DropReason;
 import dsim.trace.TraceEvent;

@@ -1,7 +1,7 @@
 package dsim.algorithms.gcd.protocol;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;

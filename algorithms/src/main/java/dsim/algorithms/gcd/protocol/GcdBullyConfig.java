@@ -3,8 +3,8 @@ package dsim.algorithms.gcd.protocol;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
-import dsim.algorithms.election.ElectionOptions;
-import dsim.algorithms.election.IdOrder;
+import dsim.algorithms.election.protocol.ElectionOptions;
+import dsim.algorithms.election.protocol.IdOrder;
 import java.time.Duration;
 import java.util.Optional;
 

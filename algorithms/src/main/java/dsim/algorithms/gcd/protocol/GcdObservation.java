@@ -5,7 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Observation;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dsim.algorithms.gcd.protocol;
 
 import dsim.actor.Context;
-import dsim.algorithms.election.ElectionObservation.Joined;
-import dsim.algorithms.election.PendingTimer;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
+import dsim.algorithms.election.protocol.PendingTimer;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdBully.Timer;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdRefused;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdUnreachable;

@@ -6,7 +6,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.algorithm.Param;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdObservation.Evicted;
 import dsim.algorithms.gcd.protocol.GcdObservation.ListSent;
 import dsim.algorithms.gcd.protocol.GcdObservation.Registered;

@@ -1,9 +1,9 @@
 package dsim.algorithms.gcd.protocol;
 
 import com.google.common.collect.ImmutableSet;
-import dsim.algorithms.election.KnownLeader;
-import dsim.algorithms.election.PendingTimer;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.KnownLeader;
+import dsim.algorithms.election.protocol.PendingTimer;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdBully.Timer;
 import dsim.algorithms.gcd.protocol.GroupMessage.Election;
 

@@ -2,9 +2,9 @@ package dsim.algorithms.gcd.protocol;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Context;
-import dsim.algorithms.election.KnownLeader;
-import dsim.algorithms.election.PendingTimer;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.KnownLeader;
+import dsim.algorithms.election.protocol.PendingTimer;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdBully.Timer;
 import java.util.Optional;
 import java.util.function.Consumer;

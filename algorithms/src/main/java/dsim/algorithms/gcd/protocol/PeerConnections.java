@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GroupMessage.Coordinator;
 import dsim.algorithms.gcd.protocol.GroupMessage.Election;
 import dsim.algorithms.gcd.protocol.GroupMessage.Ok;

@@ -1,7 +1,7 @@
 package dsim.algorithms.gcd.protocol;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GroupMessage.Coordinator;
 import dsim.algorithms.gcd.protocol.GroupMessage.Election;
 import java.util.LinkedHashMap;

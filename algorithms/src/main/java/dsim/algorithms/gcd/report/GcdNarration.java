@@ -1,8 +1,8 @@
 package dsim.algorithms.gcd.report;
 
 import dsim.algorithm.Sentences;
-import dsim.algorithms.election.ElectionNarration;
-import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.report.ElectionNarration;
 import dsim.algorithms.gcd.protocol.GcdBully;
 import dsim.algorithms.gcd.protocol.GcdObservation.Evicted;
 import dsim.algorithms.gcd.protocol.GcdObservation.FailureFeigned;

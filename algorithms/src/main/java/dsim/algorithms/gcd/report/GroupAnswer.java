@@ -2,8 +2,8 @@ package dsim.algorithms.gcd.report;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.history.GroupHistory;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;

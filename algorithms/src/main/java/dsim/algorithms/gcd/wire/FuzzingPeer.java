@@ -9,7 +9,7 @@ import dsim.actor.ByteString;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.Param;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.MessageFormat;
 import dsim.algorithms.pickle.PickleLimits;
 import dsim.algorithms.pickle.PickleReader;

@@ -2,7 +2,7 @@ package dsim.algorithms.gcd.wire;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdServer;
 import dsim.algorithms.gcd.protocol.GcdServer.Config.Hosts;
 import dsim.algorithms.gcd.protocol.GcdServer.Config.Lab;

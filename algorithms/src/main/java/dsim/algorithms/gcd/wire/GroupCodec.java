@@ -2,7 +2,7 @@ package dsim.algorithms.gcd.wire;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.algorithms.gcd.protocol.GroupMessage.Addresses;
 import dsim.algorithms.gcd.protocol.GroupMessage.Coordinator;

@@ -3,7 +3,7 @@ package dsim.algorithms.gcd.wire;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.pickle.Pickled;
 import dsim.algorithms.pickle.Pickled.Dict;
 import dsim.algorithms.pickle.Pickled.Int;

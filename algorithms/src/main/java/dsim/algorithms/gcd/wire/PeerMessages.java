@@ -3,7 +3,7 @@ package dsim.algorithms.gcd.wire;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.Announcing;
 import dsim.algorithms.gcd.protocol.Answering;
 import dsim.algorithms.gcd.protocol.Asking;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.election.ElectionObservation;
-import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
 import java.util.List;

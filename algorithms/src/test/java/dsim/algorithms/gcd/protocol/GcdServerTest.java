@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GcdServer.Config.Hosts;
 import dsim.algorithms.gcd.protocol.GcdServer.Config.Lab;
 import dsim.algorithms.gcd.protocol.GroupMessage.Join;

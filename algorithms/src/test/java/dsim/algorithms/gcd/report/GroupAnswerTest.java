@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithms.election.ElectionObservation.AcceptedLeader;
-import dsim.algorithms.election.ElectionObservation.Joined;
-import dsim.algorithms.election.IdOrder;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
+import dsim.algorithms.election.protocol.IdOrder;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.history.GroupHistory;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;

@@ -1,8 +1,8 @@
 package dsim.scenarios.live.local;
 
 import dsim.actor.Address;
-import dsim.algorithms.election.ElectionObservation;
-import dsim.algorithms.election.ProcessId;
+import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.algorithms.election.protocol.ProcessId;
 import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.ByteString;
-import dsim.algorithms.election.UncountedMessages;
+import dsim.algorithms.election.history.UncountedMessages;
 import dsim.fault.FaultSchedule;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
-import dsim.algorithms.election.Handovers;
+import dsim.algorithms.election.history.Handovers;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.document.Numbers;

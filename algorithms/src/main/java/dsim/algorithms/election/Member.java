@@ -1,6 +1,0 @@
-package dsim.algorithms.election;
-
-import dsim.actor.Address;
-
-/** A node that can vote and be elected. */
-public record Member(ProcessId id, Address address) {}

@@ -1,0 +1,56 @@
+package dsim.algorithms.election.history;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.Address;
+import dsim.fault.FaultKind;
+import dsim.trace.TraceEvent;
+import dsim.trace.TraceSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The partitions and cuts that are in force. TCP repeats what they drop, so a message over TCP leaves no other sign of them. */
+final class Partitions implements TraceSink {
+
+    private static final ImmutableSet<String> CUTTING =
+            ImmutableSet.of(FaultKind.CUT.toString(), FaultKind.PARTITION.toString());
+
+    private final List<List<ImmutableSet<Address>>> inForce = new ArrayList<>();
+    private List<ImmutableSet<Address>> partsOfNextFault = ImmutableList.of();
+
+    @Override
+    public void onPartsOfFault(ImmutableList<ImmutableList<Address>> parts) {
+        partsOfNextFault = parts.stream().map(ImmutableSet::copyOf).toList();
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.FAULT && CUTTING.contains(event.faultKind())) {
+            inForce.add(partsOfNextFault);
+        } else if (endsOne(event)) {
+            inForce.remove(partsOfNextFault);
+        }
+    }
+
+    static boolean endsOne(TraceEvent event) {
+        return event.kind() == TraceEvent.Kind.FAULT_END && CUTTING.contains(event.faultKind());
+    }
+
+    /** Whether the link between two nodes is cut in at least one direction. */
+    boolean separate(Address one, Address other) {
+        for (List<ImmutableSet<Address>> parts : inForce) {
+            for (int i = 0; i < parts.size(); i++) {
+                if (parts.get(i).contains(one) && isInAnotherPart(other, parts, i)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean isInAnotherPart(Address node, List<ImmutableSet<Address>> parts, int except) {
+        return IntStream.range(0, parts.size())
+                .anyMatch(i -> i != except && parts.get(i).contains(node));
+    }
+}

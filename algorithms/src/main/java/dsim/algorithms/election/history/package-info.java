@@ -1,0 +1,9 @@
+/**
+ * The facts about the elections of a run, and the checks and metrics that read them.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.election.history;
+
+import org.jspecify.annotations.NullMarked;

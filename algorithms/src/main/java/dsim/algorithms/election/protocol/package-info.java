@@ -1,0 +1,9 @@
+/**
+ * The parts of which the actors of elections are built: identities, the electorate, probes and observations.
+ *
+ * <p>Internal: may change in any release.
+ */
+@NullMarked
+package dsim.algorithms.election.protocol;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,228 @@
+package dsim.algorithms.election.report;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.history.ElectionCost;
+import dsim.algorithms.election.history.ElectionHistory;
+import dsim.algorithms.election.history.ElectionVerbs;
+import dsim.algorithms.election.history.ObservedElection;
+import dsim.algorithms.election.history.Occasion;
+import dsim.check.ReportObserver;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.trace.Payload;
+import dsim.trace.TraceEvent;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * A table of the elections of a run, as {@link ElectionHistory} separates them.
+ *
+ * <p>The formula is printed for the first five elections that meet its conditions. The column "starters" counts the nodes that began an
+ * election by themselves, and not in response to a message.
+ */
+public final class ElectionTable implements ReportObserver {
+    private static final int LISTED_MAX = 6;
+
+    /** With more elections, their number explains the cost better than the starters of one do. */
+    private static final int FEW = 3;
+
+    private final ElectionHistory history;
+    private final ImmutableSet<String> kinds;
+    private final ElectionVerbs verbs = new ElectionVerbs();
+    private final ImmutableMap<Class<?>, String> others;
+    private long acks;
+
+    /** Whether users' programs take part. Their messages and their own elections are not in the history. */
+    private boolean hasPrograms;
+
+    /**
+     * Observes a run from its beginning.
+     *
+     * @param counted the messages of an election, each with the word under which it is counted
+     * @param others the messages that are not in the total, with their words
+     */
+    public ElectionTable(
+            SharedAggregates run, ImmutableMap<Class<?>, String> counted, ImmutableMap<Class<?>, String> others) {
+        this.others = others;
+        this.history = ElectionHistory.of(run, counted);
+        this.kinds = ImmutableSet.copyOf(counted.values());
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.kind() == TraceEvent.Kind.SEND
+                && ElectionCost.ACK.equals(others.get(event.subject().getClass()))) {
+            acks++;
+        }
+        hasPrograms |= event.kind() == TraceEvent.Kind.SEND
+                && event.subject() instanceof Payload message
+                && verbs.kindOf(event, message.type()).isPresent();
+    }
+
+    @Override
+    public ImmutableList<Section> sections() {
+        ImmutableList<ImmutableList<Value>> rows =
+                history.elections().stream().map(this::row).collect(ImmutableList.toImmutableList());
+        return ImmutableList.of(
+                Answer.of(cost(), disagreement(), costWithAcks(), hasPrograms ? "" : causes()),
+                new Table(
+                        "elections",
+                        rows.isEmpty() ? "" : hasPrograms ? "Elections and messages of dsim's members" : "Elections",
+                        ImmutableList.of(
+                                Column.numbers("begin", "begin", "s"),
+                                Column.numbers("starters", "starters", ""),
+                                Column.words("node", "first"),
+                                Column.words("reason", ""),
+                                Column.words("cause", "cause"),
+                                Column.numbers("duration", "duration", "s"),
+                                Column.words("leader", "leader"),
+                                Column.words("messages", "messages")),
+                        1,
+                        rows));
+    }
+
+    private String disagreement() {
+        boolean isElecting = !history.elections().isEmpty()
+                && history.elections()
+                        .get(history.elections().size() - 1)
+                        .leader()
+                        .isEmpty();
+        return history.disagreement()
+                .map(clause -> "At the end, " + clause + (isElecting ? "; the last election is unfinished." : "."))
+                .orElse(
+                        isElecting && !hasPrograms
+                                ? "The run ends before all nodes agree on the result of the last election."
+                                : "");
+    }
+
+    private String cost() {
+        List<Integer> costs = history.elections().stream()
+                .map(election -> election.messages().size())
+                .toList();
+        if (costs.isEmpty()) {
+            return "";
+        }
+        String sum =
+                Numbers.counted(costs.stream().mapToLong(Integer::longValue).sum(), "message");
+        if (hasPrograms) {
+            return "For elections, dsim's members send " + sum + ".";
+        } else if (costs.size() == 1) {
+            return costOfOnly(history.elections().get(0), sum + byKind());
+        }
+        String total = Numbers.grouped(costs.size()) + " elections cost " + sum + (costs.size() <= FEW ? byKind() : "");
+        Function<ObservedElection, Object> cause =
+                costs.size() > LISTED_MAX ? ObservedElection::kindsOfOccasions : ObservedElection::phrase;
+        return Multimaps.index(history.elections(), cause::apply).asMap().values().stream()
+                .map(ElectionTable::costOfCause)
+                .collect(Collectors.joining(", ", total + ": ", "."));
+    }
+
+    private static String costOfOnly(ObservedElection election, String messages) {
+        String cost = messages + " " + election.phrase();
+        if (election.hasSeveralOccasions()) {
+            return "Electing a leader costs " + cost + ".";
+        }
+        return election.repeatedWinner()
+                .map(winner -> "Repeated elections cost " + cost + ": " + winner.host() + " wins "
+                        + election.winsOf(winner) + " times.")
+                .orElse("One election costs " + cost + ".");
+    }
+
+    /** The messages of all elections by their kinds, in parentheses; empty if there are none. */
+    private String byKind() {
+        Multiset<String> messages = HashMultiset.create();
+        history.elections().forEach(election -> messages.addAll(election.messages()));
+        return messages.isEmpty()
+                ? ""
+                : kinds.stream()
+                        .filter(messages::contains)
+                        .map(kind -> Numbers.grouped(messages.count(kind)) + "\u00a0" + kind)
+                        .collect(Collectors.joining(", ", " (", ")"));
+    }
+
+    /** The cost of all elections with the same kinds of occasions, such as {@code 134 after restarts}. */
+    private static String costOfCause(Collection<ObservedElection> alike) {
+        ObservedElection first = alike.iterator().next();
+        long messages =
+                alike.stream().mapToLong(election -> election.messages().size()).sum();
+        String plural =
+                first.kindsOfOccasions().stream().map(Occasion.Kind::plural).collect(Collectors.joining(" and "));
+        return Numbers.grouped(messages) + "\u00a0" + (alike.size() == 1 ? first.phrase() : plural);
+    }
+
+    private String costWithAcks() {
+        long counted = history.elections().stream()
+                .mapToLong(election -> election.messages().size())
+                .sum();
+        return acks == 0 || counted == 0
+                ? ""
+                : "As in the textbooks, this leaves out " + Numbers.counted(acks, "acknowledgement")
+                        + "; with them, the cost is " + Numbers.counted(counted + acks, "message") + ".";
+    }
+
+    /** Explains why there were many elections, or else why they were expensive. */
+    private String causes() {
+        ImmutableList<ObservedElection> all = history.elections();
+        List<ObservedElection> alarms = all.stream()
+                .filter(election -> election.occasion().kind() == Occasion.Kind.FALSE_ALARM)
+                .toList();
+        if (!alarms.isEmpty()) {
+            return all.size() > LISTED_MAX ? "" : falseAlarm(alarms.get(0));
+        }
+        return all.stream()
+                .max(Comparator.comparingInt(election -> election.messages().size()))
+                .filter(election -> all.size() > 1 || election.repeatedWinner().isEmpty())
+                .filter(election -> election.starters() > 1 && !election.hasSeveralOccasions() && all.size() <= FEW)
+                .map(election -> (all.size() == 1 ? "" : "In the costliest election, ") + election.starters()
+                        + " nodes begin to elect on their own.")
+                .orElse("");
+    }
+
+    private static String falseAlarm(ObservedElection first) {
+        if (first.firstNode().host().equals(first.occasion().node())) {
+            return ""; // a leader does not suspect itself
+        }
+
+        return "At " + time(first) + ", " + first.firstNode().host() + " starts an election although the leader "
+                + first.occasion().node() + " is still running"
+                + (first.hasLeaderSteppedDown() ? ", so " + first.occasion().node() + " steps down." : ".");
+    }
+
+    private static String time(ObservedElection election) {
+        return Numbers.grouped(election.atNanos() / 1e9, 1) + "\u00a0s";
+    }
+
+    private ImmutableList<Value> row(ObservedElection election) {
+        ImmutableMap<String, Value.Quantity> parts = Maps.toMap(
+                Iterables.filter(kinds, election.messages()::contains),
+                kind -> new Value.Quantity(election.messages().count(kind), 0, ""));
+        return ImmutableList.of(
+                new Value.Time(election.atNanos()),
+                Value.of(election.starters()),
+                Value.of(election.firstNode().host()),
+                Value.of(election.reason()),
+                Value.of(election.occasion().kind().word()),
+                election.leader().isEmpty()
+                        ? Value.NONE
+                        : new Value.Time(election.agreedAtNanos() - election.atNanos()),
+                election.leader().map(leader -> Value.of(leader)).orElse(Value.NONE),
+                new Value.Total(
+                        Optional.of(new Value.Quantity(election.messages().size(), 0, "")), parts));
+    }
+}

@@ -1,0 +1,69 @@
+package dsim.algorithms.election.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.trace.Payload;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UncountedMessagesTest {
+
+    private final UncountedMessages uncounted = new UncountedMessages();
+
+    private void send(String from, String to, String type) {
+        Payload message = new Payload(type, type, ByteString.empty(), true);
+        uncounted.on(new TraceEvent()
+                .set(TraceEvent.Kind.SEND, 0, Address.of(from, 1), Address.of(to, 1), message, 1, 0, ""));
+    }
+
+    @Test
+    void asksForTheAnswerAlsoIfNoNameIsKnown() {
+        send("p1", "p2", "type_1");
+        send("p2", "p1", "type_2");
+
+        assertEquals(List.of("type_2"), uncounted.uncountedAnswers());
+        assertTrue(
+                uncounted.advice().orElseThrow().endsWith("{ELECTION: '^TYPE$', OK: '^TYPE$', COORDINATOR: '^TYPE$'}"));
+    }
+
+    @Test
+    void ignoresTheRestOfASplitMessage() {
+        List.of("ELECTION", "Continued").forEach(type -> send("p1", "p2", type));
+
+        assertTrue(uncounted.advice().isEmpty());
+    }
+
+    @Test
+    void suggestsAKindForTheAnswerAndTheAnnouncementButNotForHeartbeats() {
+        send("p1", "p2", "ELECTION");
+        List.of("ALIVE", "BEAT", "NEW_LEADER", "BEAT").forEach(type -> send("p2", "p1", type));
+
+        String advice = uncounted.advice().orElseThrow();
+
+        assertTrue(advice.contains("1 ALIVE, 1 NEW_LEADER, 2 BEAT"), advice);
+        assertTrue(advice.endsWith("message-type: {OK: '^ALIVE$', COORDINATOR: '^NEW_LEADER$'}"), advice);
+    }
+
+    @Test
+    void findsNothingMissingInARingWithHeartbeats() {
+        List.of("ELECTION", "COORDINATOR").forEach(type -> send("p1", "p2", type));
+        assertTrue(uncounted.advice().isEmpty());
+
+        send("p2", "p1", "BEAT");
+
+        assertFalse(uncounted.seemsIncomplete());
+        assertTrue(uncounted.advice().orElseThrow().endsWith("{OK: '^TYPE$'}"));
+    }
+
+    @Test
+    void asksInsteadOfGuessingFromOrderOrFrequency() {
+        List.of("HEARTBEAT", "WHO_IS_LEADER", "LEADER_ELECTION", "KING").forEach(type -> send("p1", "p2", type));
+
+        assertTrue(uncounted.advice().orElseThrow().endsWith("{ELECTION: '^LEADER_ELECTION$', COORDINATOR: '^TYPE$'}"));
+    }
+}
