@@ -3,12 +3,10 @@ package dsim.algorithms.chord.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
-import dsim.algorithm.GroupContext;
 import dsim.algorithm.Range;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
@@ -16,7 +14,6 @@ import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordMessage.Request;
 import dsim.algorithms.chord.protocol.ChordNode.Timer;
 import dsim.algorithms.chord.protocol.ChordObservation.LookedUp;
-import dsim.codec.Transport;
 import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect.Noted;
 import dsim.testkit.RecordingContext.Effect.Sent;
@@ -24,7 +21,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,31 +41,12 @@ class ChordNodeTest {
     }
 
     private Actor<ChordMessage, Timer> started(ChordConfig.Beginning beginning, int tries) {
-        ChordConfig config = new ChordConfig(
-                1,
-                1,
-                1,
-                Optional.empty(),
-                beginning,
-                ChordConfig.Lookups.ITERATIVE,
-                ChordConfig.Rules.CORRECTED,
-                Range.just(SECOND),
-                SECOND,
-                Optional.empty(),
-                Optional.empty(),
-                SECOND,
-                new WireFormat(Dialect.DSIM, OptionalInt.of(16), Optional.empty(), Transport.Kind.DATAGRAM),
-                new Placement(Placement.Identifiers.ADDRESS, Optional.empty()),
-                ChordConfig.Refresh.IN_TURN,
-                ChordConfig.Bug.NONE,
-                true,
-                tries,
-                true);
-        GroupContext<ChordConfig> group =
-                new GroupContext<>("n", config, ImmutableMap.of("n", NODES), ImmutableMap.of());
-        Actor<ChordMessage, Timer> node = ChordNode.factory(group).create(context);
-        node.onStart();
-        return node;
+        LoneNode.Ring ring = new LoneNode.Ring(beginning, 1, 2, 3);
+        ring.placement = new Placement(Placement.Identifiers.ADDRESS, Optional.empty());
+        ring.bits = 16;
+        ring.stabiliseEvery = Range.just(SECOND);
+        ring.tries = tries;
+        return ring.startActor(context);
     }
 
     /** A node's address has the same hash as the node, so the node owns this key. */
