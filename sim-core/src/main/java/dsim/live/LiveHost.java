@@ -58,6 +58,8 @@ import org.jspecify.annotations.Nullable;
  * <p>By default, connecting times out after 5 s, an idle connection times out after 10 min, and closing waits up to 10 s for the peer.
  * Reading has no deadline. {@link Deadlines} changes these times. For the timeouts of a protocol, use timers, which also work in the
  * simulator.
+ *
+ * <p>Before a timer fires, the nodes read their waiting messages.
  */
 public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
 

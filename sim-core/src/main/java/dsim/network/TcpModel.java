@@ -1,6 +1,10 @@
 package dsim.network;
 
-/** How connections use the network. Details: {@code docs/network.md}. */
+/**
+ * How connections use the network. Details: {@code docs/network.md}.
+ *
+ * <p>With {@link #SIMPLE}, a cut drops each packet whose last byte leaves the sender during the cut.
+ */
 public enum TcpModel {
 
     /** Segments, congestion control and buffers, as in Linux with Reno. */

@@ -34,6 +34,8 @@ import java.util.function.Predicate;
  * <p>A moment is <i>quiet</i> if all live nodes agree, and no election message is on its way. The election is over once it has been quiet for
  * the {@linkplain Electors#patience patience}, or when a fault or a latecomer meets a quiet moment. Other faults belong to the election.
  * Among actors, a false alarm after a lost probe counts as such a fault. With programs, it would look like a further wave of the election.
+ *
+ * <p>A feigned failure of an actor counts as a fault too. {@link ElectionTraffic} says how long a lost message is on its way.
  */
 final class ElectionCounter {
     private static final int MESSAGE_LIMIT_MIN = 5_000;

@@ -21,6 +21,9 @@ import java.util.function.Supplier;
  * to replace random loss by single lost messages. Users' programs are never rerun, because they are slow.
  *
  * <p>If either of two disturbances is enough, the search tends to keep the later entry, which is the fault that the user has added.
+ *
+ * <p>In each rerun, the nodes, the seed and the end stay the same, and a fault on a role such as {@code leader} hits the same node again.
+ * If the user has changed the latency of a shipped scenario, one more rerun tries the shipped latency.
  */
 final class CauseSearch {
 

@@ -41,6 +41,10 @@ import java.util.function.BooleanSupplier;
  *   <li>If the checker has failed, the planned faults stay. The checker must fail with the same message, apart from numbers and names
  *   such as {@code p2}.
  * </ul>
+ *
+ * <p>The saved scenario should also pass once the bug is fixed. So if a check needs evidence, as {@code mutual-exclusion} does, the run
+ * keeps its whole length. Random faults of the network are saved with {@code may-be-idle}, because the fixed program may send other
+ * messages.
  */
 public final class Shrinker {
 

@@ -39,6 +39,9 @@ import java.util.Set;
  * <p>The session sends pings, because a quiet market looks like a dead connection. A pong also waits in line after all earlier prices, so
  * its delay shows how far the detector has fallen behind.
  *
+ * <p>The session waits 1 to 30 s before it connects again, or longer if the exchange demands that. Before the first price, a live run makes
+ * three attempts if the server reports an error or the connection is lost.
+ *
  * @param <T> the detector's type of timers
  */
 public final class ExchangeSession<T> {

@@ -37,6 +37,8 @@ import java.util.Set;
  *
  * <p>Timestamps follow the node's own clock. A script starts with the first request, and all subscribers share it. With {@link
  * FeedConfig#repeat}, each subscriber gets the whole script for itself, and gets it again if it returns after a pause.
+ *
+ * <p>If a detector runs in a process of its own and is restarted, it gets the prices again, even with {@code repeat-after: never}.
  */
 public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer.Timer> {
 

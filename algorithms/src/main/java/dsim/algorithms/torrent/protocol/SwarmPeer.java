@@ -57,6 +57,9 @@ import org.jspecify.annotations.Nullable;
  *       Enough</i>, 2006).
  *   <li>A peer first asks a seeder for pieces that no other neighbour has, so that the seeder sends fewer copies.
  * </ul>
+ *
+ * <p>When a live run ends after Ctrl-C or {@code --for}, the peer tells its trackers {@code stopped}. A dead tracker delays the exit by two
+ * seconds at most. The peer declines an encrypted handshake, after which clients such as aria2 call again without encryption.
  */
 public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 

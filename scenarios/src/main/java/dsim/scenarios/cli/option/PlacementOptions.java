@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The options that spread a live run over several processes. They give way to an algorithm's parameters with the same names. */
+/**
+ * The options that spread a live run over several processes. They give way to an algorithm's parameters with the same names.
+ *
+ * <p>For example, if an algorithm has a parameter {@code only}, {@code --only} sets that parameter, unless the user also gives {@code
+ * --addresses}.
+ */
 public final class PlacementOptions {
 
     private static final String ONLY = "--only";

@@ -19,6 +19,9 @@ import java.util.function.Consumer;
  * short head start, and then goes on side by side with the next call.
  *
  * <p>Source: RFC 8305, section 5. Departure: a long list shortens the head start, so that a blocked port is noticed soon.
+ *
+ * <p>The head start is at most 250 ms. With {@code --submit}, the client calls only one peer at a time. In a live run, the addresses of a
+ * name whose lookup is slow come last.
  */
 final class Dialer {
 
