@@ -17,7 +17,12 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The description of a message for dsim's reports. It is found without running any code of the program. */
+/**
+ * The description of a message for dsim's reports. It is found without running any code of the program.
+ *
+ * <p>In the text of a message, objects that are nested three or more levels deep, and most classes of the JDK, appear only with their class
+ * name.
+ */
 final class Description {
 
     /** The type of the answer to a remote call. */

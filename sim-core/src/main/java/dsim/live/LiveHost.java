@@ -60,6 +60,9 @@ import org.jspecify.annotations.Nullable;
  * simulator.
  *
  * <p>Before a timer fires, the nodes read their waiting messages.
+ *
+ * <p>While an actor handles a message or a timer, its clock stands still. A node draws the same random numbers as in a simulation with the
+ * same seed.
  */
 public final class LiveHost implements AutoCloseable, DeprecatedHostMethods {
 

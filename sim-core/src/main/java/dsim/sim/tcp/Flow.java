@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Timeout. If a segment is lost and no later segment arrives, the sender times out after one round trip plus 200 ms. The sender
  *       then starts again with a window of one segment. With each further timeout, the sender waits twice as long, up to 120 s.
  * </ul>
+ *
+ * <p>Unlike a real sender, this sender knows which segments are lost. It therefore never repeats a segment that is only late or out of
+ * order.
  */
 public final class Flow {
 

@@ -60,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When a live run ends after Ctrl-C or {@code --for}, the peer tells its trackers {@code stopped}. A dead tracker delays the exit by two
  * seconds at most. The peer declines an encrypted handshake, after which clients such as aria2 call again without encryption.
+ *
+ * <p>A download accepts padding files (BEP 47), but does not store them.
  */
 public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 
