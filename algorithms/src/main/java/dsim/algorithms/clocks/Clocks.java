@@ -26,6 +26,7 @@ import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.CristianTheory;
 import dsim.algorithms.clocks.history.EstimateErrors;
 import dsim.algorithms.clocks.history.Masters;
+import dsim.algorithms.clocks.history.ServerHeard;
 import dsim.algorithms.clocks.live.LiveClock;
 import dsim.algorithms.clocks.live.LiveMaster;
 import dsim.algorithms.clocks.protocol.BerkeleyMessage;
@@ -107,6 +108,10 @@ public final class Clocks implements AlgorithmProvider {
                                 + " The check is vacuous if a running client has not corrected its clock since its last restart",
                         run -> ClockChecks.withinBound(run.nodes(), run.config().maxDrift()),
                         Trait.INVARIANT)
+                .check(
+                        "server-heard",
+                        "a client is running, and the latest synchronization of every running client has succeeded. The check is never vacuous",
+                        run -> new ServerHeard(run.nodes()))
                 .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration::ofCristian)
                 .appearances(CristianAppearances::new)

@@ -19,5 +19,6 @@ nodes:
 expect:
   - {always: within-bound}
   - {at: end, metric: clock.skew, min: 6s, max: 7s, as-written: true}
+  - {finally: one-master, within: 1min}
 
 measure: [clock.offset, clock.skew]

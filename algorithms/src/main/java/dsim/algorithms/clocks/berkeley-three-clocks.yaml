@@ -16,5 +16,6 @@ nodes:
 expect:
   - {at: end, metric: clock.skew, max: 1ms}
   - {at: end, metric: clock.offset, min: 299999ms, max: 300001ms, as-written: true}
+  - {finally: one-master, within: 1min}
 
 measure: [clock.offset, messages.by-type]

@@ -22,5 +22,6 @@ expect:
   - {always: within-bound}
   - {always: clocks-within-bound}
   - {at: end, metric: clock.skew, max: 10010us, as-written: true}
+  - {finally: server-heard, within: 3min}
 
 measure: [clock.skew, clock.offset, clock.error]

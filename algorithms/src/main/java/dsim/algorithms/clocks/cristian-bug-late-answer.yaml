@@ -21,5 +21,6 @@ chaos: {kinds: [crash, pause, loss, slow], faults: 1..4, for: 20ms..2s}
 
 expect:
   - {always: within-bound, says: "No error exceeds its bound; 'dsim hunt cristian-bug-late-answer' finds the bug."}
+  - {finally: server-heard, within: 20s}
 
 measure: [clock.error, clock.bound]

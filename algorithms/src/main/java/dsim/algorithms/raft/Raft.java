@@ -10,7 +10,7 @@ import dsim.algorithm.Param;
 import dsim.algorithm.Quorum;
 import dsim.algorithm.Range;
 import dsim.algorithm.Sentences;
-import dsim.algorithms.election.AgreementShare;
+import dsim.algorithms.election.history.AgreementShare;
 import dsim.algorithms.raft.RaftObservation.BecameLeader;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.check.Linearizable;
@@ -85,6 +85,11 @@ public final class Raft implements AlgorithmProvider {
                         "has-leader",
                         "the leader of the highest term is running. The check is never vacuous",
                         (run, shared) -> shared.of(LEADER).exists())
+                .check(
+                        "has-quorum",
+                        "a majority of the nodes, including the leader itself, has answered the leader within the longest election timeout."
+                                + " The check is never vacuous",
+                        (run, shared) -> new LeaderQuorum(run, shared.of(LEADER)))
                 .check(
                         "one-leader-per-term",
                         "no two nodes lead in the same term. The check is vacuous if no term had a leader",

@@ -18,3 +18,4 @@ chaos: {kinds: [crash, cut, loss], faults: 1..30, for: 1ms..1s, to: 9s}
 
 expect:
   - {always: one-leader-per-term, says: "In this run, no term has two leaders; 'dsim hunt raft-bug-lost-vote' finds the bug."}
+  - {finally: has-quorum, within: 8s}

@@ -22,3 +22,4 @@ workload:
 
 expect:
   - {linearizable: map, says: "In this run, no client reads a replaced value; 'dsim hunt raft-bug-stale-read' finds the bug."}
+  - {finally: has-quorum, within: 5s}

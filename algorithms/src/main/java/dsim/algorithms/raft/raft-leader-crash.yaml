@@ -26,4 +26,4 @@ expect:
   - {always: one-leader-per-term}
   - {always: logs-agree, says: "No two nodes commit different entries at the same index."}
   - {eventually: has-leader, within: 5s, after: crash}
-  - {finally: has-leader, within: 5s}
+  - {finally: has-quorum, within: 5s}

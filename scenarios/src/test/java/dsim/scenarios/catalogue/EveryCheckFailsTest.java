@@ -50,6 +50,7 @@ class EveryCheckFailsTest {
             sometimes: two-leaders | leads alone | ring-process-five-starts
             finally: has-leader | no node leads | bully-leader-crash; faults=[{at: 44s, crash: leader}]
             finally: has-leader | lead | raft-leader-crash; faults=[{at: 19999ms, crash: leader}]
+            finally: has-quorum | hears from 1 of 4 | raft-leader-crash; faults=[{at: 5s, partition: {blocks: [[n1, n2], [n3], [n4, n5]]}}]
             always: one-leader-per-term | both led term | raft-bug-lost-vote; seed=689
             always: logs-agree | had committed 'a' | raft-leader-crash; faults=[{at: 3s, crash: n}, {at: 4s, restart: n, state: lost}]
             finally: requests-done | refused | uppercase-server-down
@@ -71,6 +72,7 @@ class EveryCheckFailsTest {
             finally: clocks-agree | ahead of | berkeley-lab; network.latency=2s; stop.at=60s
             always: within-bound | is wrong by | clocks-asymmetric-link; nodes.client.params.min-delay=35ms
             always: clocks-within-bound | clock of phone | cristian-lab; stop.at=30s; faults=[{at: 5s, clock: {node: phone, step: 5s}}]
+            finally: server-heard | kmc has no usable answer | clocks-four-production-lines; faults=[{at: 5min, crash: master}]
             finally: one-master | no node is master | berkeley-master-dies; faults=[{at: 599s, crash: master}]
             finally: one-ring | no live successor | chord-original-loses-ring
             finally: ring-lost | no member has lost | chord-paper-ring

@@ -51,6 +51,11 @@ class LastingFailuresTest {
         ring-leader-crash; network.loss=20%; seed=30                     | PASS
         gcd-down-at-first; network.loss=20%; seed=22                     | PASS
         arbitrage-feed-restarts; network.loss=20%; seed=26               | PASS
+        raft-leader-crash; faults=[{at: 8s, partition: {blocks: [leader, all]}}, {at: 4s, crash: {pick: 1, of: n}}] | PASS
+        raft-leader-crash; faults=[{at: 8s, cut: {from: n, to: leader}}, {at: 4s, for: 1s, crash: leader}] | FAIL
+        clocks-four-production-lines; expect[2]=; faults=[{at: 2min, for: 5min, crash: master}] | PASS
+        clocks-four-production-lines; expect[2]=; faults=[{at: 2min, crash: master}] | FAIL
+        arbitrage-slow-line; network.latency=500ms                       | PASS
         arbitrage-calm-feed; faults=[{at: 60s, crash: feed}]             | FAIL
         arbitrage-three-step-loops; faults=[{at: 60s, crash: feed}]      | FAIL
         election-under-loss; faults[1]={at: 15s, partition: {of: all, into: 2}} | FAIL

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 public final class ClockAnswer implements ReportObserver {
 
     private static final int CLIENTS_NAMED = 2;
+    private static final int ROUNDS_MISSED_MAX = 3;
     private static final int NOTICEABLE_MILLIS = 200;
 
     private final ClockHistory history;
@@ -56,6 +57,11 @@ public final class ClockAnswer implements ReportObserver {
 
     private final ImmutableSet<Address> fixed;
     private final boolean hasHandshakes;
+
+    /** The longest interval between the rounds of a lab's master. */
+    private final long intervalNanos;
+
+    private long endNanos;
 
     public ClockAnswer(SharedAggregates run) {
         this.history = run.of(ClockHistory.SHARED);
@@ -72,6 +78,10 @@ public final class ClockAnswer implements ReportObserver {
                 .collect(ImmutableSet.toImmutableSet());
         this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
                 .anyMatch(group -> group.config().waitsForConnection());
+        this.intervalNanos = run.groups(CourseMaster.Config.class).stream()
+                .mapToLong(group -> group.config().every().toNanos())
+                .max()
+                .orElse(0);
         this.clients = nodes(run, List.of(CristianClient.Config.class));
         this.correcting =
                 nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class));
@@ -86,6 +96,11 @@ public final class ClockAnswer implements ReportObserver {
 
     @Override
     public void on(TraceEvent event) {}
+
+    @Override
+    public void onEndOfRun(long endNanos) {
+        this.endNanos = endNanos;
+    }
 
     @Override
     public ImmutableList<Section> sections() {
@@ -125,7 +140,7 @@ public final class ClockAnswer implements ReportObserver {
                                 .inWords(correcting)
                                 .map(clause -> clause + ".")
                                 .orElse(""),
-                        history.uncorrected().abandonedInWords()),
+                        lostSlaves()),
                 Answer.of(
                         round.averageInWords().orElse(""),
                         round.attendanceInWords().orElse(""),
@@ -136,6 +151,19 @@ public final class ClockAnswer implements ReportObserver {
                                 : ""),
                 isSkewTold && !hadHiddenSkew() ? Emphasis.DETAIL.of(skewInWords()) : Answer.of(skewInWords()),
                 showsErrors ? Answer.of(remark()) : Emphasis.DETAIL.of(isTrueTimeKnown() ? remark() : "")));
+    }
+
+    /** Names the slaves that have lost their master. Behind a partition, no slave notices the loss, but the rounds stop. */
+    private String lostSlaves() {
+        String abandoned = history.uncorrected().abandonedInWords();
+        long idleNanos = history.courseRounds()
+                .attendance()
+                .map(rounds -> endNanos - rounds.lastNanos())
+                .orElse(0L);
+        return abandoned.isEmpty() && idleNanos / ROUNDS_MISSED_MAX > intervalNanos
+                ? "The master completes no round in the last " + Numbers.seconds(idleNanos / 1e9)
+                        + ", so nothing would correct a drift."
+                : abandoned;
     }
 
     /** Whether corrected clocks have been much further apart than the final state shows. */
