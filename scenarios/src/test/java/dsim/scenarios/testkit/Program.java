@@ -3,7 +3,6 @@ package dsim.scenarios.testkit;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
-import dsim.scenarios.cli.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,14 +28,6 @@ public final class Program implements AutoCloseable {
     /** A program that prints nothing must not hold up the tests. */
     private static final long DEADLINE_SECONDS = 300;
 
-    private static final ImmutableList<String> JAVA = ImmutableList.of(
-            ProcessHandle.current().info().command().orElse("java"),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-cp",
-            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-            Main.class.getName());
-
     private final Process process;
     private final BufferedReader output;
     private final StringBuilder read = new StringBuilder();
@@ -58,7 +49,7 @@ public final class Program implements AutoCloseable {
     public static Process process(Path directory, String... args) throws IOException {
         return new ProcessBuilder(ImmutableList.<String>builder()
                         .addAll(OS.LINUX.isCurrentOs() ? List.of("env", "--default-signal=INT") : List.of())
-                        .addAll(JAVA)
+                        .addAll(ChildJvm.command())
                         .add(args)
                         .build())
                 .directory(directory.toFile())
@@ -77,22 +68,27 @@ public final class Program implements AutoCloseable {
     public static Program dsim(Path directory, String... args) throws IOException {
         return new Program(
                 directory,
-                ImmutableList.<String>builder().addAll(JAVA).add(args).build(),
+                ImmutableList.<String>builder()
+                        .addAll(ChildJvm.command())
+                        .add(args)
+                        .build(),
                 LISTENS);
     }
 
     /** Runs a command of dsim with further environment variables. */
     public static Program withEnvironment(Path directory, Map<String, String> variables, String... args)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                ImmutableList.<String>builder().addAll(JAVA).add(args).build());
+        ProcessBuilder builder = new ProcessBuilder(ImmutableList.<String>builder()
+                .addAll(ChildJvm.command())
+                .add(args)
+                .build());
         builder.environment().putAll(variables);
         return new Program(directory, builder, LISTENS);
     }
 
     /** Runs a command of dsim that knows no host names but those in a file of the form of {@code /etc/hosts}. */
     public static Program withHosts(Path hosts, String... args) throws IOException {
-        List<String> command = new ArrayList<>(JAVA);
+        List<String> command = new ArrayList<>(ChildJvm.command());
         command.add(1, "-Djdk.net.hosts.file=" + hosts);
         command.addAll(List.of(args));
         return new Program(hosts.getParent(), ImmutableList.copyOf(command), LISTENS);
