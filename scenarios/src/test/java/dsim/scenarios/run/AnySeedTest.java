@@ -35,7 +35,12 @@ class AnySeedTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void holds(String scenario) {
-        assertHolds(scenario);
+        if (scenario.equals("bitcoin-lab")) {
+            // Each run builds the chain up to the wanted block, although the chain is the same for every seed.
+            assertHolds(scenario, "nodes.client.params.height=400");
+        } else {
+            assertHolds(scenario);
+        }
     }
 
     /** An announcement of f22 does not name the leader. Answers that are late must not make members follow another one forever. */

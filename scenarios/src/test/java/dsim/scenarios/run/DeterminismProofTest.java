@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,16 +94,27 @@ class DeterminismProofTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        for (String scenario : AlgorithmRegistry.ofClassPath().scenarios().names()) {
-            Files.write(
-                    folder.resolve(scenario + ".yaml"),
-                    AlgorithmRegistry.ofClassPath().scenarios().read(scenario + ".yaml"));
+        AlgorithmRegistry registry = AlgorithmRegistry.ofClassPath();
+        for (String scenario : registry.scenarios().names()) {
+            Files.writeString(folder.resolve(scenario + ".yaml"), smaller(registry, scenario));
         }
         for (String mischief : List.of("none", "orders-by-identity")) {
             Files.writeString(
                     folder.resolve(mischief + ".yaml"),
                     "stop: {at: 30s}\nnodes: {g: {run: gremlins, count: 9, params: {mischief: " + mischief + "}}}\n");
         }
+    }
+
+    /** The text of a shipped scenario. A group of 100 nodes or more shrinks to a fifth, and to at most 500, since it runs the same code. */
+    private static String smaller(AlgorithmRegistry registry, String name) {
+        ParseResult shipped = new ScenarioReader(registry).read(name + ".yaml", registry.scenarios(), Overrides.none());
+        ScenarioDraft draft = shipped.draft().orElseThrow();
+        for (Group group : shipped.orThrow().groups()) {
+            if (group.size() >= 100) {
+                draft = draft.with("nodes." + group.name() + ".count", "" + Math.min(500, group.size() / 5));
+            }
+        }
+        return draft.text();
     }
 
     @ParameterizedTest

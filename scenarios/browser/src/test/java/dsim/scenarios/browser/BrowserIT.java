@@ -14,6 +14,7 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.diagram.DrawnRun;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.playground.LivePage;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
@@ -125,10 +126,7 @@ class BrowserIT {
         ScenarioReader reader = new ScenarioReader(registry);
         Map<String, String> texts = new LinkedHashMap<>();
         for (String name : registry.scenarios().names()) {
-            String text = reader.read(name + ".yaml", registry.scenarios(), Overrides.none())
-                    .draft()
-                    .orElseThrow()
-                    .text();
+            String text = smaller(registry, name);
             texts.put(name, text);
             RunResult run = ScenarioRun.of(reader.read(name + ".yaml", text).orThrow());
             EXPECTED.add(name + " " + run.digest() + " " + run.outcome());
@@ -153,6 +151,18 @@ class BrowserIT {
                                 playground.program(ImmutableMap.of(REPORT, draft.text())))
                         .getBytes(StandardCharsets.UTF_8));
         ANSWERS.put(DIRECTORY, PAGE.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The text of a shipped scenario. A group of 100 nodes or more shrinks to a fifth, and to at most 500, since it runs the same code. */
+    private static String smaller(AlgorithmRegistry registry, String name) {
+        ParseResult shipped = new ScenarioReader(registry).read(name + ".yaml", registry.scenarios(), Overrides.none());
+        ScenarioDraft draft = shipped.draft().orElseThrow();
+        for (Group group : shipped.orThrow().groups()) {
+            if (group.size() >= 100) {
+                draft = draft.with("nodes." + group.name() + ".count", "" + Math.min(500, group.size() / 5));
+            }
+        }
+        return draft.text();
     }
 
     @ParameterizedTest
