@@ -50,6 +50,7 @@ class StoredFilesTest {
     private static final String THIRTEENTH = "0.12.0";
     private static final String FOURTEENTH = "0.13.0";
     private static final String FIFTEENTH = "0.14.0";
+    private static final String SIXTEENTH = "0.15.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -75,7 +76,8 @@ class StoredFilesTest {
                 TWELFTH,
                 THIRTEENTH,
                 FOURTEENTH,
-                FIFTEENTH)) {
+                FIFTEENTH,
+                SIXTEENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -222,6 +224,12 @@ class StoredFilesTest {
         shell.run("replay", FIFTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "new-keys", "inputs", "raft-leader-crash", "clocks-four-production-lines"})
+    void ofTheSixteenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", SIXTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
     /** The scenario lasts 4 s, and the later of the two added faults ends at 6 s. */
     @Test
     void includeTheEditsOfARecord() {
@@ -236,7 +244,19 @@ class StoredFilesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH, ELEVENTH, TWELFTH, THIRTEENTH, FOURTEENTH, FIFTEENTH
+            strings = {
+                FIFTH,
+                SIXTH,
+                SEVENTH,
+                EIGHTH,
+                NINTH,
+                TENTH,
+                ELEVENTH,
+                TWELFTH,
+                THIRTEENTH,
+                FOURTEENTH,
+                FIFTEENTH,
+                SIXTEENTH
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -261,7 +281,8 @@ class StoredFilesTest {
                 TWELFTH,
                 THIRTEENTH,
                 FOURTEENTH,
-                FIFTEENTH
+                FIFTEENTH,
+                SIXTEENTH
             })
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
