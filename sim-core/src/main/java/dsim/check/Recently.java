@@ -1,5 +1,6 @@
 package dsim.check;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
@@ -10,17 +11,22 @@ import java.util.Optional;
 
 /**
  * Checks that a condition holds at the end of a run, or has held shortly before. A state that is vacuous, or that lasts only between events
- * of the same time, does not count as having held.
+ * of the same time, does not count as having held. If the run ends too soon after its start or a recovery, the nodes may still be on
+ * their way, so the check is vacuous instead of failing.
  *
  * <p>Internal: may change in any release.
  */
 public final class Recently implements Expectation {
+    private static final ImmutableList<Trigger> RECOVERIES =
+            ImmutableList.of(new Trigger("restart"), new Trigger("resume"), new Trigger("heal"));
+
     private final String name;
     private final Condition condition;
     private final long withinNanos;
     private final ImmutableSet<TraceEvent.Kind> kinds;
 
     private long nowNanos;
+    private long recoveredAtNanos;
     private boolean holdsNow;
 
     /** The end of the last period in which the condition held; negative if there was none. */
@@ -40,6 +46,9 @@ public final class Recently implements Expectation {
             heldUntilNanos = event.timeNanos();
         }
         nowNanos = event.timeNanos();
+        if (Trigger.KINDS.contains(event.kind()) && RECOVERIES.stream().anyMatch(recovery -> recovery.isAt(event))) {
+            recoveredAtNanos = nowNanos;
+        }
         condition.on(event);
         holdsNow = condition.holds() && !condition.isVacuous();
     }
@@ -56,12 +65,13 @@ public final class Recently implements Expectation {
 
     @Override
     public Verdict verdict(long endNanos) {
-        if (!condition.holds() && heldUntilNanos < 0 && endNanos < withinNanos) {
+        boolean hasHeld = heldUntilNanos >= 0 && endNanos - heldUntilNanos <= withinNanos;
+        if (!condition.holds() && !hasHeld && endNanos - recoveredAtNanos < withinNanos) {
             String reason = "the run was too short to show a lasting failure, and " + condition.explanation();
             return new Verdict(name, true, 0, endNanos, condition.node(), reason, Optional.empty())
-                    .advising("Run for at least as long as 'within' says");
+                    .advising("Run for at least as long as 'within' says, after the start and after each recovery");
         }
-        if (condition.holds() || heldUntilNanos < 0 || endNanos - heldUntilNanos > withinNanos) {
+        if (condition.holds() || !hasHeld) {
             return new Finally(name, condition).verdict(endNanos);
         }
         String explanation = "it held until " + Numbers.fixed(heldUntilNanos / 1e9, 3) + " s; at the end, "

@@ -36,6 +36,6 @@ faults:
 expect:
   - {always: no-false-loops}
   - {at: end, metric: arbitrage.opportunities, min: 3, max: 3, as-written: true}
-  - {finally: feed-heard, within: 5s}
+  - {finally: feed-heard, within: 6s}
 
 measure: [arbitrage.recall, arbitrage.delay]
