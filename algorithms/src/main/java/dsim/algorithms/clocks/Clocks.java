@@ -110,7 +110,8 @@ public final class Clocks implements AlgorithmProvider {
                         Trait.INVARIANT)
                 .check(
                         "server-heard",
-                        "a client is running, and the latest synchronization of every running client has succeeded. The check is never vacuous",
+                        "a client is running, and every running client has corrected its clock in one of its last three synchronizations."
+                                + " The check is never vacuous",
                         run -> new ServerHeard(run.nodes()))
                 .observedTheory(CristianTheory::of)
                 .narrator(ClockNarration::ofCristian)

@@ -22,6 +22,6 @@ expect:
   - {always: within-bound}
   - {always: clocks-within-bound}
   - {at: end, metric: clock.skew, max: 10010us, as-written: true}
-  - {finally: server-heard, within: 3min}
+  - {finally: server-heard, within: 2min}
 
 measure: [clock.skew, clock.offset, clock.error]

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DeadNetworkTest {
 
     private static final int NODES_MAX = 21;
-    private static final Duration OUTAGE = Duration.ofMinutes(4);
+
+    /** The slowest check waits for three missed synchronizations, a minute apart, and then for two further minutes. */
+    private static final Duration OUTAGE = Duration.ofMinutes(6);
 
     /** The scenarios that rightly pass, under the reason. */
     private static final String SURVIVORS = """

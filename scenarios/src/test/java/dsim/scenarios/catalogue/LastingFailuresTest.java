@@ -55,14 +55,18 @@ class LastingFailuresTest {
         raft-leader-crash; faults=[{at: 8s, cut: {from: n, to: leader}}, {at: 4s, for: 1s, crash: leader}] | FAIL
         clocks-four-production-lines; expect[2]=; faults=[{at: 2min, for: 5min, crash: master}] | PASS
         clocks-four-production-lines; expect[2]=; faults=[{at: 2min, crash: master}] | FAIL
-        arbitrage-slow-line; network.latency=500ms                       | PASS
+        clocks-four-production-lines; expect[2]=; network.loss=20%; seed=3 | PASS
+        arbitrage-slow-line; expect[1]=; network.latency=900ms           | PASS
+        arbitrage-slow-line; expect[1]=; network.latency=1s              | VACUOUS
+        arbitrage-slow-line; expect[1]=; stop.at=21s; faults[2]={at: 9s, crash: market} | FAIL
         arbitrage-calm-feed; faults=[{at: 60s, crash: feed}]             | FAIL
         arbitrage-three-step-loops; faults=[{at: 60s, crash: feed}]      | FAIL
         election-under-loss; faults[1]={at: 15s, partition: {of: all, into: 2}} | FAIL
         bully-bug-no-repeat; stop.at=60s; faults=[{at: 38s, partition: {of: all, into: 2}}] | FAIL
         bully-bug-old-leader; seed=2; faults=[{at: 14s, partition: {of: all, into: 2}}] | FAIL
         chord-bug-unchecked-pointer; stop.at=30s; faults[2]={at: 11s, partition: {of: all, into: 2}} | FAIL
-        bully-leader-crash; network.loss=100%; expect=[{finally: leader-agreed, within: 45s}] | FAIL
+        bully-leader-crash; network.loss=100%; expect=[{finally: leader-agreed, within: 20s}] | FAIL
+        bully-leader-crash; network.loss=100%; expect=[{finally: leader-agreed, within: 20001ms}] | VACUOUS
         bully-leader-crash; network.loss=100%; expect=[{finally: leader-agreed, within: 1h}] | VACUOUS
         """)
     void aShippedScenarioFailsOnlyIfTheFailureLasts(String changed, Status expected) {

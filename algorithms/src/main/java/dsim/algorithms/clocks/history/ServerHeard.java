@@ -8,21 +8,25 @@ import dsim.algorithms.clocks.protocol.ClockObservation.NoEstimate;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The condition {@code server-heard}: the latest synchronization of every running client has succeeded. A client without a server still
- * stays within its bound, because the bound grows.
+ * The condition {@code server-heard}: every running client has corrected its clock in one of its last three synchronizations. A client
+ * without a server still stays within its bound, because the bound grows.
  */
 public final class ServerHeard implements Condition {
 
+    /** On a lossy network, some client misses a single synchronization most of the time. */
+    private static final int MISSES_MAX = 3;
+
     private final ImmutableSet<Address> clients;
-    private final Set<Address> running = new HashSet<>();
+
+    /** The running clients, each with the number of its failed synchronizations in a row. */
+    private final Map<Address, Integer> running = new HashMap<>();
 
     /** The clients that wait for a usable answer, each with its start or its failed synchronization. */
     private final Map<Address, TraceEvent> waiting = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
@@ -36,13 +40,17 @@ public final class ServerHeard implements Condition {
         if (!clients.contains(event.node())) {
             return;
         }
-        if (event.kind() == TraceEvent.Kind.START || event.subject() instanceof NoEstimate) {
-            running.add(event.node());
+        if (event.kind() == TraceEvent.Kind.START) {
+            running.put(event.node(), 0);
+            waiting.put(event.node(), event.copy());
+        } else if (event.subject() instanceof NoEstimate
+                && running.merge(event.node(), 1, Integer::sum) >= MISSES_MAX) {
             waiting.put(event.node(), event.copy());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             running.remove(event.node());
             waiting.remove(event.node());
         } else if (event.subject() instanceof Corrected) {
+            running.put(event.node(), 0);
             waiting.remove(event.node());
         }
     }
@@ -78,7 +86,7 @@ public final class ServerHeard implements Condition {
             return "no client is running";
         }
         return holds()
-                ? "the latest synchronization of every client has succeeded"
+                ? "every client has recently corrected its clock"
                 : node().host() + " has no usable answer from its server";
     }
 }

@@ -26,6 +26,7 @@ import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ public final class ClockAnswer implements ReportObserver {
     private final ImmutableSet<Address> fixed;
     private final boolean hasHandshakes;
 
-    /** The longest interval between the rounds of a lab's master. */
+    /** The longest interval of the lab's master and slaves. A round needs a slave's report. */
     private final long intervalNanos;
 
     private long endNanos;
@@ -78,8 +79,12 @@ public final class ClockAnswer implements ReportObserver {
                 .collect(ImmutableSet.toImmutableSet());
         this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
                 .anyMatch(group -> group.config().waitsForConnection());
-        this.intervalNanos = run.groups(CourseMaster.Config.class).stream()
-                .mapToLong(group -> group.config().every().toNanos())
+        this.intervalNanos = Stream.concat(
+                        run.groups(CourseMaster.Config.class).stream()
+                                .map(group -> group.config().every()),
+                        run.groups(CourseSlave.Config.class).stream()
+                                .map(group -> group.config().every()))
+                .mapToLong(Duration::toNanos)
                 .max()
                 .orElse(0);
         this.clients = nodes(run, List.of(CristianClient.Config.class));
