@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Checks that a condition holds at the end of a run, or has held shortly before. A state that is vacuous, or that lasts only between events
- * of the same time, does not count as having held. If the run ends too soon after its start or a recovery, the nodes may still be on
- * their way, so the check is vacuous instead of failing.
+ * of the same time, does not count as having held. If the condition has never held, and the run ends soon after its start or a
+ * recovery, the nodes may still be on their way. The check is then vacuous instead of failing.
  *
  * <p>Internal: may change in any release.
  */
@@ -65,13 +65,12 @@ public final class Recently implements Expectation {
 
     @Override
     public Verdict verdict(long endNanos) {
-        boolean hasHeld = heldUntilNanos >= 0 && endNanos - heldUntilNanos <= withinNanos;
-        if (!condition.holds() && !hasHeld && endNanos - recoveredAtNanos < withinNanos) {
+        if (!condition.holds() && heldUntilNanos < 0 && endNanos - recoveredAtNanos < withinNanos) {
             String reason = "the run was too short to show a lasting failure, and " + condition.explanation();
-            return new Verdict(name, true, 0, endNanos, condition.node(), reason, Optional.empty())
-                    .advising("Run for at least as long as 'within' says, after the start and after each recovery");
+            return Verdict.of(name, true, new Judged(0, "window"), endNanos, reason)
+                    .advising("Run until at least " + Numbers.seconds((recoveredAtNanos + (double) withinNanos) / 1e9));
         }
-        if (condition.holds() || !hasHeld) {
+        if (condition.holds() || heldUntilNanos < 0 || endNanos - heldUntilNanos > withinNanos) {
             return new Finally(name, condition).verdict(endNanos);
         }
         String explanation = "it held until " + Numbers.fixed(heldUntilNanos / 1e9, 3) + " s; at the end, "

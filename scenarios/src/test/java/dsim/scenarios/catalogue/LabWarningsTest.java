@@ -28,6 +28,7 @@ class LabWarningsTest {
             berkeley-lab               | --crash master@5s+2s               | lost kmc, mit, tapmi and sols
             berkeley-lab               | --partition master@10s             | no round in the last 92.5 s
             berkeley-lab --set nodes.master.params.every=1s | --partition master@10s | completes no round
+            berkeley-lab --set nodes.kmc.params.every=1min | --partition master@10s | completes no round
             berkeley-lab               | --loss 30% --seed 8                | differ by up to
             berkeley-lab               | --latency 20ms                     | 1 check not tested
             gossip-lab --nodes 5       | --partition peer5@1s+80s           | peer5 joins late, and is excused from 40 of 50

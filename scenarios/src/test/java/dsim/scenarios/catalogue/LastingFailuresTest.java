@@ -12,6 +12,7 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class LastingFailuresTest {
         arbitrage-slow-line; expect[1]=; stop.at=21s; faults[2]={at: 9s, crash: market} | FAIL
         arbitrage-calm-feed; faults=[{at: 60s, crash: feed}]             | FAIL
         arbitrage-three-step-loops; faults=[{at: 60s, crash: feed}]      | FAIL
+        cristian-bug-late-answer; faults=[{at: 2s, crash: server}, {at: 29s, for: 1ms, crash: c1}] | FAIL
         election-under-loss; faults[1]={at: 15s, partition: {of: all, into: 2}} | FAIL
         bully-bug-no-repeat; stop.at=60s; faults=[{at: 38s, partition: {of: all, into: 2}}] | FAIL
         bully-bug-old-leader; seed=2; faults=[{at: 14s, partition: {of: all, into: 2}}] | FAIL
@@ -71,6 +73,14 @@ class LastingFailuresTest {
         """)
     void aShippedScenarioFailsOnlyIfTheFailureLasts(String changed, Status expected) {
         assertEquals(expected, ScenarioRun.evaluate(ChangedScenario.of(changed)).outcome());
+    }
+
+    /** The storm of seed 9 keeps the detector from connecting until the run is nearly over. */
+    @Test
+    void aStormThatLeavesNoTimeToRecoverDoesNotSpoilAHunt(@TempDir Path directory) {
+        Shell.in(directory)
+                .run("hunt", "arbitrage-slow-line", "--storm", "--seeds", "7..10")
+                .assertSays(0, "1 left out");
     }
 
     @ParameterizedTest

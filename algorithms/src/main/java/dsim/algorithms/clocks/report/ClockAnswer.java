@@ -59,7 +59,7 @@ public final class ClockAnswer implements ReportObserver {
     private final ImmutableSet<Address> fixed;
     private final boolean hasHandshakes;
 
-    /** The longest interval of the lab's master and slaves. A round needs a slave's report. */
+    /** The usual time between the rounds of the lab's master. A round needs the report of at least one slave. */
     private final long intervalNanos;
 
     private long endNanos;
@@ -79,17 +79,20 @@ public final class ClockAnswer implements ReportObserver {
                 .collect(ImmutableSet.toImmutableSet());
         this.hasHandshakes = run.groups(CristianClient.Config.class).stream()
                 .anyMatch(group -> group.config().waitsForConnection());
-        this.intervalNanos = Stream.concat(
-                        run.groups(CourseMaster.Config.class).stream()
-                                .map(group -> group.config().every()),
-                        run.groups(CourseSlave.Config.class).stream()
-                                .map(group -> group.config().every()))
-                .mapToLong(Duration::toNanos)
-                .max()
-                .orElse(0);
+        this.intervalNanos = Math.max(
+                shortestNanos(run, CourseMaster.Config.class, CourseMaster.Config::every),
+                shortestNanos(run, CourseSlave.Config.class, CourseSlave.Config::every));
         this.clients = nodes(run, List.of(CristianClient.Config.class));
         this.correcting =
                 nodes(run, List.of(CristianClient.Config.class, CourseSlave.Config.class, BerkeleyNode.Config.class));
+    }
+
+    private static <C extends Record> long shortestNanos(
+            SharedAggregates run, Class<C> config, Function<C, Duration> interval) {
+        return run.groups(config).stream()
+                .mapToLong(group -> interval.apply(group.config()).toNanos())
+                .min()
+                .orElse(0);
     }
 
     private static ImmutableSet<Address> nodes(SharedAggregates run, List<Class<? extends Record>> configs) {
