@@ -2,7 +2,6 @@ package dsim.algorithms.raft;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
@@ -83,7 +82,8 @@ final class LeaderQuorum implements Condition {
 
     @Override
     public Address node() {
-        return Iterables.getFirst(leader.holders(), TraceEvent.noNode());
+        ImmutableList<Address> leaders = leader.holders();
+        return leaders.isEmpty() ? TraceEvent.noNode() : leaders.get(0);
     }
 
     @Override
