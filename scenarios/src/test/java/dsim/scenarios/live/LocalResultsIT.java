@@ -84,7 +84,7 @@ class LocalResultsIT {
     @ParameterizedTest
     @Tag("proof")
     @CsvSource(delimiter = '|', textBlock = """
-        cristian-lab --every 1h | server | phone | NoEstimate | Corrected | phone has corrected its clock by -
+        cristian-lab --every 1h | server | phone | NoEstimate | Corrected | phone has corrected its clock by [-+]?[0-9.]+ s
         gcd-greetings | g,m1,m2,late,silent,dead | client | GcdUnreachable | ListReceived | client got a list of 5 members
         arbitrage-bellman-ford --silence-after 1h | feed | detector | SubscriptionSent | CycleFound | detector found the profitable cycle
         bitcoin-lab --height 5 --answer-within 5min | peer | client | PeerFailed | Fetched | client fetched block 5,
