@@ -32,11 +32,12 @@ class PriceTablesIT {
                 .mapToObj(seed -> Arguments.of(List.of(3, 8, 20).get(seed % 3), seed));
     }
 
+    /** The seed 1 quotes every pair, so 70 currencies reach the limits of the searches. The seed 14 quotes only some pairs. */
     static Stream<Arguments> large() {
         return Stream.concat(
                 IntStream.range(16, 64)
                         .mapToObj(seed -> Arguments.of(List.of(4, 6, 12, 29, 45).get(seed % 5), seed)),
-                IntStream.of(1, 14).mapToObj(seed -> Arguments.of(150, seed)));
+                Stream.of(Arguments.of(70, 1), Arguments.of(150, 14)));
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.testkit.SmallerInputs;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
@@ -54,9 +55,7 @@ class ShippedChecksTest {
     @ParameterizedTest
     @MethodSource("shipped")
     void doesNotPassIfAllMessagesAreLost(String name) {
-        Stream<String> smaller = read(name).orThrow().groups().stream()
-                .filter(group -> group.size() > NODES_MAX)
-                .map(group -> "nodes." + group.name() + ".count=" + NODES_MAX);
+        Stream<String> smaller = SmallerInputs.fewerNodes(read(name).orThrow(), NODES_MAX).stream();
         Scenario deaf = read(
                         name,
                         Stream.concat(smaller, Stream.of("network.loss=100%", "network.links="))

@@ -13,6 +13,7 @@ import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.SmallerInputs;
 import dsim.scenarios.trial.LocalExecutor;
 import dsim.scenarios.trial.Outcomes;
 import dsim.scenarios.trial.PlanAlone;
@@ -65,7 +66,7 @@ class ShippedStormsTest {
         Map<String, Status> verdicts = new TreeMap<>();
 
         for (String name : REGISTRY.scenarios().names()) {
-            ParseResult reading = stormed(name);
+            ParseResult reading = stormed(name, SmallerInputs.shorterChain(name).toArray(String[]::new));
             Scenario scenario = reading.orThrow();
             if (!name.matches(".*-bug-.*|torrent-.*|file-.*")
                     && scenario.groups().stream().mapToInt(Group::size).sum() <= NODES_MAX) {

@@ -10,6 +10,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.SmallerInputs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,12 +36,7 @@ class AnySeedTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void holds(String scenario) {
-        if (scenario.equals("bitcoin-lab")) {
-            // Each run builds the chain up to the wanted block, although the chain is the same for every seed.
-            assertHolds(scenario, "nodes.client.params.height=400");
-        } else {
-            assertHolds(scenario);
-        }
+        assertHolds(scenario, SmallerInputs.shorterChain(scenario).toArray(String[]::new));
     }
 
     /** An announcement of f22 does not name the leader. Answers that are late must not make members follow another one forever. */
