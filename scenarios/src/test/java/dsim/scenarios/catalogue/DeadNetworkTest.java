@@ -6,9 +6,11 @@ import com.google.common.base.Splitter;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.testkit.SmallerInputs;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,18 +38,36 @@ class DeadNetworkTest {
         chord-original-loses-ring, chord-partition
         """;
 
-    static Stream<String> shipped() {
-        return ChangedScenario.REGISTRY.scenarios().names().stream();
+    static Stream<String> swarms() {
+        return ChangedScenario.REGISTRY.scenarios().names().stream().filter(DeadNetworkTest::isSwarm);
+    }
+
+    static Stream<String> others() {
+        return ChangedScenario.REGISTRY.scenarios().names().stream().filter(name -> !isSwarm(name));
+    }
+
+    /** A swarm copies a large file, which takes seconds. */
+    private static boolean isSwarm(String name) {
+        return name.startsWith("torrent-");
     }
 
     @ParameterizedTest
-    @MethodSource("shipped")
+    @MethodSource("others")
     void doesNotPass(String name) {
-        String small = name
-                + ChangedScenario.of(name).groups().stream()
-                        .filter(group -> group.size() > NODES_MAX)
-                        .map(group -> "; nodes." + group.name() + ".count=" + NODES_MAX)
-                        .collect(Collectors.joining());
+        assertPassesOnlyAsASurvivor(name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("swarms")
+    @Tag("proof")
+    void passesOnlyIfTheSwarmIsDone(String name) {
+        assertPassesOnlyAsASurvivor(name);
+    }
+
+    private static void assertPassesOnlyAsASurvivor(String name) {
+        String small = Stream.concat(
+                        Stream.of(name), SmallerInputs.fewerNodes(ChangedScenario.of(name), NODES_MAX).stream())
+                .collect(Collectors.joining("; "));
         Scenario healthy = ChangedScenario.of(small);
         long endMillis = ScenarioRun.evaluate(healthy).virtualNanos() / 1_000_000;
         Scenario dying =

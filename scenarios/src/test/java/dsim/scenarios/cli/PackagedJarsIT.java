@@ -63,6 +63,7 @@ class PackagedJarsIT {
     }
 
     @Test
+    @Tag("proof")
     void runAJavaProgramFromTheLibrary() throws IOException, InterruptedException {
         Files.writeString(
                 directory.resolve("Hello.java"),

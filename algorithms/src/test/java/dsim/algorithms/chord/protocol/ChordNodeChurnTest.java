@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a node does at random times: it repairs, looks up random keys, fails and returns. */
+/** The random timers of a node: it repairs, looks up random keys, fails and returns. */
 class ChordNodeChurnTest {
 
     private static final int DRAWS = 400;

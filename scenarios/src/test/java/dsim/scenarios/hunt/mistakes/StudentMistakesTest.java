@@ -65,6 +65,7 @@ class StudentMistakesTest {
         Files.copy(RESOURCES.resolve("stop_and_wait.py"), directory.resolve("stop_and_wait.py"));
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("mistakes")
     void theSavedScenarioFailsOnlyWithTheBug(Mistake mistake) throws IOException {
