@@ -189,7 +189,7 @@ final class Member {
         if (!isMember() || !successors.get(0).equals(successor)) {
             return;
         }
-        ImmutableList<Peer> present = behind(successor, neighbours);
+        ImmutableList<Peer> present = successorListFrom(successor, neighbours);
         Optional<Peer> closer =
                 neighbours.predecessor().filter(peer -> space.isBetween(peer.id(), self.id(), successor.id()));
         if (closer.isEmpty()) {
@@ -208,7 +208,7 @@ final class Member {
 
     /** Takes a successor that has answered, followed by its successor list, and notifies it. */
     private void adopt(Optional<Peer> before, Peer successor, Neighbours its) {
-        link(before, behind(successor, its));
+        link(before, successorListFrom(successor, its));
         calls.send(self, successor, new Notify());
     }
 
@@ -219,26 +219,32 @@ final class Member {
         }
     }
 
-    /** Refreshes the next finger. A round over all of them also checks the copies. */
+    /**
+     * Looks up the owner of one finger. The near fingers, which start at or before the successor, need no lookup, because the successor owns
+     * them. After each round over the other fingers, the member also checks the copies that it holds.
+     */
     private void fixFingers() {
-        int trivial = fingersUpTo(successors.get(0).id());
-        for (int k = 0; k < trivial && k < fingers.length; k++) {
-            fingers[k] = successors.get(0);
-        }
-        boolean isRoundOver = Math.max(trivial, nextFinger + 1) >= fingers.length;
+        Peer successor = successors.get(0);
+        int nearFingers = Math.min(fingersUpTo(successor.id()), fingers.length);
+        Arrays.fill(fingers, 0, nearFingers, successor);
+        int following = Math.max(nearFingers, nextFinger + 1);
+        boolean isRoundOver = following >= fingers.length;
         if (isRoundOver) {
             entries.farthestCopy().ifPresent(this::checkCopies);
         }
-        if (trivial >= fingers.length) {
-            if (config.reportAllFingers()) {
-                emitFingers();
-            }
-            return;
+        if (nearFingers < fingers.length) {
+            nextFinger = isRoundOver ? nearFingers : following;
+            fixFinger(config.refresh() == ChordConfig.Refresh.RANDOM ? randomFingerFrom(nearFingers) : nextFinger);
+        } else if (config.reportAllFingers()) {
+            emitFingers();
         }
-        nextFinger = isRoundOver ? trivial : Math.max(trivial, nextFinger + 1);
-        int k = config.refresh() == ChordConfig.Refresh.RANDOM
-                ? trivial + context.random("finger").below(fingers.length - trivial)
-                : nextFinger;
+    }
+
+    private int randomFingerFrom(int first) {
+        return first + context.random("finger").below(fingers.length - first);
+    }
+
+    private void fixFinger(int k) {
         findOwner(space.fingerStart(self.id(), k), owner -> {
             fingers[k] = owner;
             emitFingers();
@@ -268,9 +274,9 @@ final class Member {
             next.add(ring.get((place + i) % size));
         }
         Peer first = space.owner(space.fingerStart(self.id(), 0), ring);
-        int trivial = fingersUpTo(first.id());
+        int nearFingers = fingersUpTo(first.id());
         for (int k = 0; k < fingers.length; k++) {
-            fingers[k] = k < trivial ? first : space.owner(space.fingerStart(self.id(), k), ring);
+            fingers[k] = k < nearFingers ? first : space.owner(space.fingerStart(self.id(), k), ring);
         }
         link(Optional.of(ring.get((place + size - 1) % size)), next.build());
         emitFingers();
@@ -381,11 +387,12 @@ final class Member {
                 .orElse(self));
     }
 
-    private ImmutableList<Peer> behind(Peer successor, Neighbours neighbours) {
+    /** The successor, followed by its own successors. */
+    private ImmutableList<Peer> successorListFrom(Peer successor, Neighbours neighbours) {
         return list(Iterables.concat(ImmutableList.of(successor), neighbours.successors()));
     }
 
-    /** A successor list: no peer twice, and nothing behind this member itself. */
+    /** A successor list: no peer twice, and nothing after this member itself. */
     private ImmutableList<Peer> list(Iterable<Peer> peers) {
         List<Peer> list = new ArrayList<>();
         for (Peer peer : peers) {

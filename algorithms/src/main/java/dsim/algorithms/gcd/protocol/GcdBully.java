@@ -146,16 +146,13 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     /** Answers OK, and holds an election unless one is under way. */
     private void onElection(Address from, Election election) {
         peers.sendOk(from, election);
-        if (gcd.hasJoined()
-                && !isElecting()
-                && !watch.isChallenged()
-                && !grace.covers(election)
-                && !gcd.isAboutToElect()) {
-            if (members.isUnknown(election.from())) {
-                gcd.join();
-            } else {
-                electWithLeader();
-            }
+        if (!needsOwnElection(election)) {
+            return;
+        }
+        if (members.isUnknown(election.from())) {
+            gcd.join(); // the election follows when the GCD has listed the sender
+        } else {
+            electWithLeader();
         }
     }
 
@@ -176,21 +173,23 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     /** Follows a higher member, and challenges a lower member. */
     private void onCoordinator(Coordinator coordinator) {
-        if (coordinator.leader().isEmpty() && gcd.hasJoined() && !gcd.isJoining()) {
-            ended.onUnnamedAnnouncement(id ->
-                    coordinator.members().isEmpty() || coordinator.members().containsKey(id));
-        }
-        Optional<ProcessId> announced =
-                coordinator.leader().or(() -> signs.likelyLeader(coordinator.members(), isElecting(), ended));
+        Optional<ProcessId> announced = coordinator.leader().or(() -> guessUnnamedLeader(coordinator));
         if (!gcd.hasJoined()) {
             gcd.onEarlyAnnouncement(announced);
         } else if (announced.equals(Optional.of(self))) {
             return;
         } else if (announced.isPresent() && config.order().isAbove(announced.get(), self)) {
             watch.onHigherLeader(announced.get());
-        } else if (grace.isRunning() || watch.isChallenged()) {
+        } else {
+            challengeLowerLeader();
+        }
+    }
+
+    /** Holds an election. If an election has just ended, or the leader is being asked, the new election waits. */
+    private void challengeLowerLeader() {
+        if (grace.isRunning() || watch.isChallenged()) {
             grace.contest();
-        } else if (!isElecting() && !gcd.isAboutToElect()) {
+        } else if (!isElectionUnderWay()) {
             electWithLeader();
         }
     }
@@ -207,6 +206,26 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     private void onLeaderFailure() {
         leader.lose();
         gcd.join();
+    }
+
+    // ---- allowances for lost messages, and for other programs
+
+    /** An ELECTION starts no election while this member joins, elects or asks its leader, or if the message is merely late. */
+    private boolean needsOwnElection(Election election) {
+        return gcd.hasJoined() && !isElectionUnderWay() && !watch.isChallenged() && !grace.covers(election);
+    }
+
+    private boolean isElectionUnderWay() {
+        return isElecting() || gcd.isAboutToElect();
+    }
+
+    /** In some dialects, COORDINATOR does not name its sender. Members that seemed to have ended are then noted as possible winners. */
+    private Optional<ProcessId> guessUnnamedLeader(Coordinator coordinator) {
+        if (gcd.hasJoined() && !gcd.isJoining()) {
+            ended.onUnnamedAnnouncement(id ->
+                    coordinator.members().isEmpty() || coordinator.members().containsKey(id));
+        }
+        return signs.likelyLeader(coordinator.members(), isElecting(), ended);
     }
 
     /** Without the address of its leader, this member could not ask the leader, and might win in its place. */
