@@ -414,9 +414,13 @@ public final class Eventually implements Expectation {
     private String runUntilDeadlineOf(long triggerNanos) {
         boolean hasDeadline = withinNanos != Long.MAX_VALUE;
         long nanos = LongMath.saturatedAdd(triggerNanos, hasDeadline ? withinNanos : 0);
+        return (hasDeadline ? "Run until at least " : "Run for longer than ") + secondsRoundedUp(nanos);
+    }
+
+    /** A time for advice, such as {@code 28 s} or {@code 24.004 s}. A run that lasts as long as advised must not end too early. */
+    static String secondsRoundedUp(long nanos) {
         long millis = LongMath.divide(nanos, NANOS_PER_MILLI, RoundingMode.CEILING);
-        return (hasDeadline ? "Run until at least " : "Run for longer than ")
-                + Numbers.fixed(millis / 1e3, millis % 1000 == 0 ? 0 : 3) + " s";
+        return Numbers.fixed(millis / 1e3, millis % 1000 == 0 ? 0 : 3) + " s";
     }
 
     private Verdict passed(Verdict worst, long endNanos) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import com.google.common.math.LongMath;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
@@ -65,16 +66,25 @@ public final class Recently implements Expectation {
 
     @Override
     public Verdict verdict(long endNanos) {
-        if (!condition.holds() && heldUntilNanos < 0 && endNanos - recoveredAtNanos < withinNanos) {
+        boolean mayStillRecover = !condition.holds() && endNanos - recoveredAtNanos < withinNanos;
+        if (mayStillRecover && heldUntilNanos < 0) {
             String reason = "the run was too short to show a lasting failure, and " + condition.explanation();
             return Verdict.of(name, true, new Judged(0, "window"), endNanos, reason)
-                    .advising("Run until at least " + Numbers.seconds((recoveredAtNanos + (double) withinNanos) / 1e9));
+                    .advising("Run until at least " + endOfRecovery());
         }
         if (condition.holds() || heldUntilNanos < 0 || endNanos - heldUntilNanos > withinNanos) {
-            return new Finally(name, condition).verdict(endNanos);
+            Verdict last = new Finally(name, condition).verdict(endNanos);
+            return mayStillRecover
+                    ? last.advising("A fault ended shortly before. To let the nodes recover, run until at least "
+                            + endOfRecovery())
+                    : last;
         }
         String explanation = "it held until " + Numbers.fixed(heldUntilNanos / 1e9, 3) + " s; at the end, "
                 + condition.explanation();
         return Verdict.of(name, condition, true, 1, endNanos, explanation, Optional.empty());
+    }
+
+    private String endOfRecovery() {
+        return Eventually.secondsRoundedUp(LongMath.saturatedAdd(recoveredAtNanos, withinNanos));
     }
 }

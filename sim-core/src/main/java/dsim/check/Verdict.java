@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param worstCase of an {@link Eventually} that was met after each trigger, the longest time that this took
  * @param quoted the operations that the explanation quotes, each as the position of its begin among all {@link Operation}
  *     observations of the run, from 1
- * @param advice for a vacuous verdict, a sentence without a full stop that says what to do; may be empty
+ * @param advice for a vacuous or failed verdict, a sentence without a full stop that says what to do; may be empty
  * @param facts the {@linkplain Condition#facts events} that have made the check fail, if it names them
  */
 public record Verdict(

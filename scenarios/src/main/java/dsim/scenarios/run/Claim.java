@@ -22,9 +22,10 @@ record Claim(Expectation expectation, boolean isOfPrograms) {
         Verdict own = expectation.verdict(endNanos);
         boolean isOpen = own.evaluated() == 0 && (isOfPrograms || !(expectation instanceof Bound));
         Verdict verdict = marked(own, isOpen, isOfPrograms);
-        return verdict.isVacuous()
-                ? verdict.advising(own.advice().isEmpty() ? generalAdvice() : own.advice())
-                : verdict;
+        if (verdict.isVacuous()) {
+            return verdict.advising(own.advice().isEmpty() ? generalAdvice() : own.advice());
+        }
+        return verdict.holds() ? verdict : verdict.advising(own.advice());
     }
 
     private String generalAdvice() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
@@ -73,6 +74,28 @@ class LastingFailuresTest {
         """)
     void aShippedScenarioFailsOnlyIfTheFailureLasts(String changed, Status expected) {
         assertEquals(expected, ScenarioRun.evaluate(ChangedScenario.of(changed)).outcome());
+    }
+
+    /** The nodes get the whole window after the partition has healed. A condition that has never held makes the run vacuous. */
+    @ParameterizedTest
+    @CsvSource({
+        "5s, 15s, 20010ms, FAIL, 24.004",
+        "0s, 20s, 20010ms, VACUOUS, 24.004",
+        "0s, 1000400ms, 1000410ms, VACUOUS, 1004.404"
+    })
+    void aRunThatEndsJustAfterARecoveryNamesALongEnoughRun(
+            String from, String length, String end, Status expected, String advised) {
+        String yaml = "nodes: {p: {run: bully, count: 4}}\nexpect: [{finally: leader-agreed, within: 4004ms}]\n"
+                + "faults: [{at: " + from + ", for: " + length + ", partition: {of: p, into: 2}}]\n";
+
+        RunResult early = ScenarioRun.evaluate(Scenario.parse(yaml + "stop: {at: " + end + "}"));
+        RunResult longer = ScenarioRun.evaluate(Scenario.parse(yaml + "stop: {at: " + advised + "s}"));
+
+        assertEquals(expected, early.outcome());
+        assertTrue(
+                early.verdicts().stream().anyMatch(verdict -> verdict.advice().contains(advised)),
+                early.verdicts()::toString);
+        assertEquals(Status.PASS, longer.outcome());
     }
 
     /** The storm of seed 9 keeps the detector from connecting until the run is nearly over. */
