@@ -49,7 +49,8 @@ public record RecordReplay(
             Suspect.of(result()).ifPresent(node -> report.next(command("--debug", node)));
         }
         Document run = withUntested(report);
-        return ReplayReport.withVerdictOfRun(run, run.summary() + "; the replay is identical");
+        String judged = verification.correctedResults().isEmpty() ? "" : " after the corrections above";
+        return ReplayReport.withVerdictOfRun(run, run.summary() + judged + "; the replay is identical");
     }
 
     /** The report for JSON, CSV and the page. */

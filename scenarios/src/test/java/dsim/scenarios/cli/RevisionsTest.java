@@ -133,7 +133,13 @@ class RevisionsTest {
     void areNamedIfAMetricDiffers() {
         Shell later = with(edition(20, 1).revision(2, COUNTED, "alarm.count"));
 
-        later.run("replay", "old").assertSays(ExitCode.OK, "identical: ", COUNTED, "alarm.count was 2 and is 1");
+        later.run("replay", "old")
+                .assertSays(
+                        ExitCode.OK,
+                        "identical: ",
+                        COUNTED,
+                        "alarm.count was 2 and is 1",
+                        "after the corrections above");
         later.run("replay", "old", "--against", "task.yaml").assertSays(ExitCode.DIVERGED, "not verifiable", COUNTED);
     }
 
