@@ -42,7 +42,7 @@ final class StopFormat {
     private static final Parameter<Optional<Boolean>> RECHECK = Parameter.of(
             "recheck",
             ValueTypes.maybe(ValueTypes.BOOLEAN),
-            "for conditions that can come and go: if 'done-between' extends a run, the run is judged one period after its first success. It also waits for the last message of each gossip peer");
+            "for conditions that can come and go (default: false, but true in some labs): if 'done-between: 1min..1h' extends a run, the run is judged one minute after its first success. It also waits for the last message of each gossip peer");
     private static final Parameter<Optional<Duration>> AT_LEAST = Parameter.of(
             "at-least",
             ValueTypes.maybe(ValueTypes.atLeast(ValueTypes.DURATION, "1ns")),

@@ -150,7 +150,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
             return;
         }
         if (members.isUnknown(election.from())) {
-            gcd.join(); // the election follows when the GCD has listed the sender
+            gcd.join(); // asks for the sender's address; the election follows the GCD's answer or timeout
         } else {
             electWithLeader();
         }
@@ -171,7 +171,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         askHigherMembers();
     }
 
-    /** Follows a higher member, and challenges a lower member. */
+    /** Follows a higher member, and challenges a lower or unknown member. */
     private void onCoordinator(Coordinator coordinator) {
         Optional<ProcessId> announced = coordinator.leader().or(() -> guessUnnamedLeader(coordinator));
         if (!gcd.hasJoined()) {
@@ -210,7 +210,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     // ---- allowances for lost messages, and for other programs
 
-    /** An ELECTION starts no election while this member joins, elects or asks its leader, or if the message is merely late. */
+    /** Whether an ELECTION starts an election. It does not while this member joins, elects or asks its leader, or if the message is late. */
     private boolean needsOwnElection(Election election) {
         return gcd.hasJoined() && !isElectionUnderWay() && !watch.isChallenged() && !grace.covers(election);
     }
@@ -311,7 +311,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
         });
     }
 
-    /** The failed call to a possible winner says nothing about the leader. */
+    /** Outside an election, a refused probe of a {@linkplain EndedMembers possible winner} is expected, and does not count as a failure. */
     private void onUnreachable(ProcessId member) {
         boolean wasPossibleWinner = config.rememberRefusals() && ended.markEnded(member);
         if (!wasPossibleWinner || isElecting()) {
@@ -376,7 +376,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     // ---- probes
 
-    /** A possible winner whose call has outlasted the time to connect is running, although it ignores probes. */
+    /** The highest possible winner whose probe is still open. It has accepted the connection, so it runs, although it does not answer. */
     private Optional<ProcessId> silentWinner() {
         return ended.possibleWinners().stream().filter(peers::isAsking).max(config.order());
     }

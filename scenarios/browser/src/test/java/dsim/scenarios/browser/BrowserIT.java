@@ -153,7 +153,10 @@ class BrowserIT {
         ANSWERS.put(DIRECTORY, PAGE.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The text of a shipped scenario. A group of 100 nodes or more shrinks to a fifth, and to at most 500, since it runs the same code. */
+    /**
+     * The text of a shipped scenario. A group of 100 nodes or more shrinks to a fifth, and to at most 500. That leaves out the engine's
+     * prefetching for thousands of nodes, which only reads.
+     */
     private static String smaller(AlgorithmRegistry registry, String name) {
         ParseResult shipped = new ScenarioReader(registry).read(name + ".yaml", registry.scenarios(), Overrides.none());
         ScenarioDraft draft = shipped.draft().orElseThrow();
