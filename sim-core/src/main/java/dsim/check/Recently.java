@@ -75,8 +75,9 @@ public final class Recently implements Expectation {
         if (condition.holds() || heldUntilNanos < 0 || endNanos - heldUntilNanos > withinNanos) {
             Verdict last = new Finally(name, condition).verdict(endNanos);
             return mayStillRecover
-                    ? last.advising("A fault ended shortly before. To let the nodes recover, run until at least "
-                            + endOfRecovery())
+                    ? last.advising(
+                            "A fault ended shortly before. To see whether the failure lasts, run until at least "
+                                    + endOfRecovery())
                     : last;
         }
         String explanation = "it held until " + Numbers.fixed(heldUntilNanos / 1e9, 3) + " s; at the end, "

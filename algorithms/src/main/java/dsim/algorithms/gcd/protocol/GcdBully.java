@@ -376,7 +376,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     // ---- probes
 
-    /** The highest possible winner whose probe is still open. It has accepted the connection, so it runs, although it does not answer. */
+    /** The highest possible winner whose probe is still open. Its connection has not failed so far, so it is assumed to run. */
     private Optional<ProcessId> silentWinner() {
         return ended.possibleWinners().stream().filter(peers::isAsking).max(config.order());
     }
