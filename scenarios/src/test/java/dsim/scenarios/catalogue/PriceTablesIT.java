@@ -32,7 +32,7 @@ class PriceTablesIT {
                 .mapToObj(seed -> Arguments.of(List.of(3, 8, 20).get(seed % 3), seed));
     }
 
-    /** The seed 1 quotes every pair, so 70 currencies reach the limits of the searches. The seed 14 quotes only some pairs. */
+    /** The seed 1 quotes every pair, so 70 currencies reach the limit of 100 cycles. The seed 14 quotes only some pairs. */
     static Stream<Arguments> large() {
         return Stream.concat(
                 IntStream.range(16, 64)
