@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides at which spaces a line may end, in a terminal and on a page. A number stays with its unit, as in {@code 8.6
- * s}, and both sides of a comparison stay together, as in {@code α = 2.53}. So reports contain only plain spaces.
+ * s}, and both sides of a comparison stay together, as in {@code α = 2.53}. The star of a footnote stays with its word.
+ * So reports contain only plain spaces.
  */
 public final class LineBreaks {
 
@@ -65,7 +66,10 @@ public final class LineBreaks {
     }
 
     private static boolean belongTogether(String word, String next) {
-        return COMPARISONS.contains(word) || COMPARISONS.contains(next) || (isNumber(word) && startsWithUnit(next));
+        return COMPARISONS.contains(word)
+                || COMPARISONS.contains(next)
+                || next.equals("*")
+                || (isNumber(word) && startsWithUnit(next));
     }
 
     /** Whether a word is a number, perhaps after a sign or a bracket. A name such as {@code p3} is not a number. */

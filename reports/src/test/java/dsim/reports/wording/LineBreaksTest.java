@@ -35,6 +35,11 @@ class LineBreaksTest {
     }
 
     @Test
+    void keepsTheStarOfAFootnoteWithItsWord() {
+        assertEquals(List.of("rule", "top-half *", "fits"), LineBreaks.split("rule top-half * fits"));
+    }
+
+    @Test
     void tearsNoNumberAtAnyWidth() {
         String text = "no node leads for 6.553 s and so α = 2.5 holds";
 
