@@ -114,6 +114,15 @@ class RecordsAfterUpgradeTest {
         assertTrue(said.out().contains("revision 39"), said.out());
     }
 
+    /** In this record of 0.16.0, the simulator has dropped the server's pieces of 1 MiB. */
+    @Test
+    void aRecordWithDroppedPiecesReplaysIdentically() throws IOException, BrokenRecordException {
+        StoredRecord stored = copy(Path.of("../corrected-records/large-piece"));
+
+        Shell.in(directory).run("replay", "saved").assertSays(ExitCode.OK, "identical");
+        run(stored).assertSays(ExitCode.DIVERGED, "corrected since");
+    }
+
     private static void assertSucceedsOrNamesACorrection(Shell.Said said, StoredRecord stored) {
         if (said.exitCode() != ExitCode.OK) {
             said.assertSays(ExitCode.DIVERGED, stored.origin().build().release(), "corrected since");

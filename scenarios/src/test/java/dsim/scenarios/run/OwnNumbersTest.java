@@ -72,6 +72,23 @@ class OwnNumbersTest {
         assertEquals(verdict, report.get("verdict").asString());
     }
 
+    /**
+     * A simulated message holds at most 1 MiB, including a header of 13 bytes. The server sends two copies at 10 Mbit/s,
+     * and the last message needs at most 0.5 s more to pass the client's link.
+     */
+    @ParameterizedTest
+    @CsvSource({"1048563, 3145728", "1048564, 3145728", "1048576, 1048576", "1500000, 4000001", "16777216, 16777217"})
+    void theServerSendsPiecesOfAnySize(long piece, long size) {
+        JsonNode report =
+                report("run torrent --nodes client=2 --nodes peer=1 --piece " + piece + "B --size " + size + "B");
+
+        assertEquals("pass", report.get("verdict").asString());
+        assertEquals(
+                2 * 8 * size / 1e7 + 0.3,
+                report.at("/metrics/distribution.time").asDouble(),
+                0.3);
+    }
+
     /** The server needs 24 × 13.4 s = 322 s. */
     @ParameterizedTest
     @CsvSource({"done-between=100s..1h, 400, pass", "done-between=100s..250s, 250, fail", "at=100s, 100, fail"})

@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Storage;
+import dsim.algorithm.Corrects;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
@@ -40,26 +41,41 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
                     shared = true)
             Address server,
 
-            @Param(value = "pieces that a client requests ahead", byDefault = "2", min = "1", max = "1000")
-            int pipeline) {}
+            @Param(
+                    value = "pieces, or blocks of large pieces, that a client requests ahead",
+                    byDefault = "2",
+                    min = "1",
+                    max = "1000")
+            int pipeline,
+
+            @Corrects(revision = 4) boolean splitsLargePieces) {}
 
     private static final Duration CALL_AGAIN_AFTER = Duration.ofSeconds(2);
+
+    /** The simulator drops a message of more than 1 MiB, and the header of a piece takes 13 bytes. */
+    private static final int WHOLE_PIECE_MAX = (1 << 20) - 13;
 
     private final Config config;
     private final Torrent torrent;
     private final Context<TorrentMessage, Timer> context;
 
+    /** The number of bytes that a client requests at once. A block is a whole piece if that fits into a message. */
+    private final int blockLength;
+
     /** The clients for which the storage reads a block, in the order of its answers. */
     private final Queue<Address> waiting = new ArrayDeque<>();
 
-    private int requested;
-    private int received;
+    private long requestedBytes;
+    private long receivedBytes;
     private int stored;
 
     public FileTransfer(GroupContext<Config> group, Context<TorrentMessage, Timer> context) {
         this.config = group.config();
         this.torrent = config.content().torrent();
         this.context = context;
+        this.blockLength = config.splitsLargePieces() && torrent.lengthOf(0) > WHOLE_PIECE_MAX
+                ? PeerConfig.LONGEST_BLOCK
+                : torrent.pieceLength();
     }
 
     @Override
@@ -73,8 +89,8 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
 
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
-        if (context.processBase() > 0 && peer.equals(config.server()) && received < requested) {
-            requested = received;
+        if (context.processBase() > 0 && peer.equals(config.server()) && receivedBytes < requestedBytes) {
+            requestedBytes = receivedBytes;
             context.setTimer(Timer.CALL_AGAIN, CALL_AGAIN_AFTER);
         }
     }
@@ -91,28 +107,37 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
     }
 
     private void requestNext() {
-        if (requested < torrent.pieces()) {
-            context.send(config.server(), new Request(requested, 0, torrent.lengthOf(requested)));
-            requested++;
+        if (requestedBytes < torrent.length()) {
+            int piece = (int) (requestedBytes / torrent.pieceLength());
+            int begin = (int) (requestedBytes % torrent.pieceLength());
+            context.send(config.server(), new Request(piece, begin, lengthOfBlock(piece, begin)));
+            requestedBytes += lengthOfBlock(piece, begin);
         }
     }
 
+    private int lengthOfBlock(int piece, int begin) {
+        return Math.min(blockLength, torrent.lengthOf(piece) - begin);
+    }
+
     /** On real sockets, a message may name any range of bytes. */
-    private boolean isWholePiece(int piece, int begin, int length) {
-        return piece < torrent.pieces() && begin == 0 && length == torrent.lengthOf(piece);
+    private boolean isBlock(int piece, int begin, int length) {
+        return piece < torrent.pieces()
+                && length > 0
+                && begin % blockLength == 0
+                && length == lengthOfBlock(piece, begin);
     }
 
     @Override
     public void onMessage(Address from, TorrentMessage message) {
-        if (message instanceof Request request && isWholePiece(request.piece(), request.begin(), request.length())) {
+        if (message instanceof Request request && isBlock(request.piece(), request.begin(), request.length())) {
             waiting.add(from);
             context.send(Storage.ADDRESS, new ReadBlock(request.piece(), request.begin(), request.length()));
         } else if (message instanceof BlockRead read) {
             context.send(waiting.remove(), new Piece(read.piece(), read.begin(), read.block()));
         } else if (message instanceof Piece piece
-                && isWholePiece(piece.piece(), piece.begin(), piece.block().length())) {
+                && isBlock(piece.piece(), piece.begin(), piece.block().length())) {
             context.send(Storage.ADDRESS, new WriteBlock(piece.piece(), piece.begin(), piece.block()));
-            received++;
+            receivedBytes += piece.block().length();
             requestNext();
         } else if (message instanceof PieceStored piece) {
             context.emit(new PieceCompleted(piece.piece()));
