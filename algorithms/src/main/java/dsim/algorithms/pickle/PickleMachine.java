@@ -71,8 +71,8 @@ final class PickleMachine {
             case LONG1, LONG4 -> push(twosComplement());
             case FLOAT -> push(new Pickled.Real(decimal(line())), 0);
             case BINFLOAT -> push(new Pickled.Real(in.getDouble(tokens.from())), 0);
-            case UNICODE -> text(Escapes.rawUnicode(line(StandardCharsets.ISO_8859_1)));
-            case STRING -> text(ascii(Escapes.quoted(line(StandardCharsets.ISO_8859_1))));
+            case UNICODE -> text(Escapes.rawUnicode(rawLine()));
+            case STRING -> text(ascii(Escapes.quoted(rawLine())));
             case BINSTRING, SHORT_BINSTRING -> text(decode(StandardCharsets.US_ASCII));
             case BINUNICODE, SHORT_BINUNICODE, BINUNICODE8 -> text(decode(StandardCharsets.UTF_8));
             case BINBYTES, SHORT_BINBYTES, BINBYTES8, BYTEARRAY8 -> {
@@ -300,11 +300,11 @@ final class PickleMachine {
     }
 
     private String line() {
-        return line(StandardCharsets.ISO_8859_1).strip();
+        return rawLine().strip();
     }
 
-    private String line(Charset charset) {
-        return new String(pickle, tokens.from(), tokens.to() - tokens.from(), charset);
+    private String rawLine() {
+        return new String(pickle, tokens.from(), tokens.to() - tokens.from(), StandardCharsets.ISO_8859_1);
     }
 
     private String decode(Charset charset) throws MalformedMessageException {

@@ -64,7 +64,7 @@ final class CheckCommand implements Callable<Integer> {
         } catch (UsageException e) { // continue with the other files
             return console.refuse(e);
         }
-        console.out().print(reading.report(true, console.screen().width()));
+        console.out().print(reading.report(console.screen().width()));
         if (reading.scenario().isEmpty()) {
             return ExitCode.USAGE;
         }

@@ -55,10 +55,9 @@ public record ParseResult(
         return DiagnosticFormatter.of(problems, "problem");
     }
 
-    /** The problems, and the warnings if they are wanted, in lines of a width. */
-    public String report(boolean withWarnings, int width) {
-        return DiagnosticFormatter.of(problems, "problem", width)
-                + (withWarnings ? DiagnosticFormatter.of(warnings, "warning", width) : "");
+    /** The problems and then the warnings, in lines of a width. */
+    public String report(int width) {
+        return DiagnosticFormatter.of(problems, "problem", width) + DiagnosticFormatter.of(warnings, "warning", width);
     }
 
     /** The formatted warnings, terminated by a line end; empty if there are none. */

@@ -74,7 +74,7 @@ final class Incidents implements StepListener, StateSink {
     public void onStep(Address node, boolean hasDeadline) {}
 
     @Override
-    public void onPreemption(Address node, int threads) {
+    public void onPreemption(int threads) {
         hasSwitchedThreads |= threads > 1;
         if (hasSwitchedThreads) {
             first.remove(GradedRun.Note.ALONE);

@@ -22,7 +22,7 @@ public interface StepListener extends TraceSink {
     void onStep(Address node, boolean hasDeadline);
 
     /** Called when a program with so many threads is interrupted between two steps. */
-    default void onPreemption(Address node, int threads) {}
+    default void onPreemption(int threads) {}
 
     /** Called after the run, with the variations that could have changed it. */
     default void onRelevant(Set<Variation> variations) {}

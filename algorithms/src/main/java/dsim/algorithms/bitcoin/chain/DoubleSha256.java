@@ -12,7 +12,7 @@ public final class DoubleSha256 {
     private final byte[] hash = new byte[Hash256.SIZE];
 
     public Hash256 of(byte... content) {
-        into(hash, content, 0, content.length);
+        into(hash, content);
         return new Hash256(ByteString.of(hash));
     }
 
@@ -24,10 +24,10 @@ public final class DoubleSha256 {
         return of(both);
     }
 
-    /** Writes the hash of a part of an array to the first 32 bytes of another. */
-    public void into(byte[] target, byte[] content, int from, int length) {
+    /** Writes the hash of an array to the first 32 bytes of another. */
+    public void into(byte[] target, byte[] content) {
         try {
-            sha256.update(content, from, length);
+            sha256.update(content, 0, content.length);
             sha256.digest(target, 0, Hash256.SIZE);
             sha256.update(target, 0, Hash256.SIZE);
             sha256.digest(target, 0, Hash256.SIZE);

@@ -49,7 +49,7 @@ public final class Miner {
                 }
                 tries++;
                 put(nonce, bytes);
-                hashing.into(hash, bytes, 0, bytes.length);
+                hashing.into(hash, bytes);
                 if (mayMeet(hash, header)) {
                     BlockHeader found = header.withTime(time).withNonce(nonce);
                     if (found.hasProofOfWork()) {

@@ -158,7 +158,7 @@ public final class LiveChord implements AdvisingObserver {
 
     private RequestTable request(Answered answered) {
         RequestTable table = new RequestTable(member -> member.address().toString());
-        table.add(node.toString(), Optional.empty(), answered);
+        table.add(node.toString(), answered);
         return table;
     }
 

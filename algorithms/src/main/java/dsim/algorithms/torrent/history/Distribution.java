@@ -37,11 +37,6 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
         }
     }
 
-    /** The distribution in a swarm. */
-    public Distribution(Torrent torrent, ImmutableList<Party> parties) {
-        this(torrent, parties, false);
-    }
-
     public static Distribution ofSwarm(List<NodeGroup<SwarmConfig>> groups) {
         return new Distribution(
                 groups.get(0).config().content().torrent(),
@@ -51,7 +46,8 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
                                 group.nodes(),
                                 group.config().seed(),
                                 !group.config().peer().freeRider()))
-                        .collect(ImmutableList.toImmutableList()));
+                        .collect(ImmutableList.toImmutableList()),
+                false);
     }
 
     public static Distribution ofServer(List<NodeGroup<FileTransfer.Config>> groups) {

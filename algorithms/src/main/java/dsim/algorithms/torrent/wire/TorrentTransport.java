@@ -22,13 +22,9 @@ import java.util.Optional;
  */
 public record TorrentTransport(TrackerUrl tracker, boolean expectsEncryption) implements Transport<TorrentMessage> {
 
-    public TorrentTransport(TrackerUrl tracker) {
-        this(tracker, false);
-    }
-
     /** A transport for nodes that announce themselves to a tracker of this program. */
     public TorrentTransport() {
-        this(TrackerUrl.parse("http://tracker/announce"));
+        this(TrackerUrl.parse("http://tracker/announce"), false);
     }
 
     @Override

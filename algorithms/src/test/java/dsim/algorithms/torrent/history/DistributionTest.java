@@ -31,7 +31,8 @@ class DistributionTest {
                 FILE,
                 ImmutableList.of(
                         new Party("s", addresses("s", 1), true, true, 10 * NODE_RATE, 10 * NODE_RATE),
-                        new Party("p", addresses("p", nodes), false, areUploading, NODE_RATE, 10 * NODE_RATE)));
+                        new Party("p", addresses("p", nodes), false, areUploading, NODE_RATE, 10 * NODE_RATE)),
+                false);
     }
 
     private static ImmutableList<Address> addresses(String name, int count) {

@@ -52,7 +52,8 @@ class SwarmTest {
                 ImmutableList.of(
                         new Party("seed", nodes.subList(1, 2), true, true, UP, 10 * UP),
                         new Party("peer", nodes.subList(2, 2 + peers), false, true, UP, 10 * UP),
-                        new Party("free", nodes.subList(2 + peers, nodes.size()), false, false, UP, 10 * UP)));
+                        new Party("free", nodes.subList(2 + peers, nodes.size()), false, false, UP, 10 * UP)),
+                false);
         LowerBound bound = new LowerBound(distribution);
         Condition complete = distribution.isComplete();
         TorrentTransport transport = new TorrentTransport();

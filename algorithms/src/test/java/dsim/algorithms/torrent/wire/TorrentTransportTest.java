@@ -46,7 +46,7 @@ class TorrentTransportTest {
 
     private static final Address SELF = Address.of("127.0.0.1", 6881);
     private static final TorrentTransport TRANSPORT =
-            new TorrentTransport(TrackerUrl.parse("http://127.0.0.1:6969/announce"));
+            new TorrentTransport(TrackerUrl.parse("http://127.0.0.1:6969/announce"), false);
 
     private static final String INFO_HASH = "0fcecd584398809e723082fc7f2bdece189570f3";
     private static final String PEER_ID = "2d4453303030312d6162636465666768696a6b6c";
