@@ -130,10 +130,6 @@ final class Call {
         return operation instanceof Operation.CompareAndSet cas ? cas.expected() : result;
     }
 
-    Optional<String> result() {
-        return result;
-    }
-
     String key() {
         if (operation instanceof Operation.Read read) {
             return read.key();

@@ -141,7 +141,7 @@ class LinearizableTest {
                 return false;
             } else if (!call.isRead()) {
                 value = call.written();
-            } else if (call.end() < Long.MAX_VALUE && !call.result().equals(value)) {
+            } else if (call.end() < Long.MAX_VALUE && !call.sought().equals(value)) {
                 return false;
             }
         }

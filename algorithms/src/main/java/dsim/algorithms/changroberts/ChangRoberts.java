@@ -42,10 +42,6 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
         public enum Probes {
             NEVER
         }
-
-        public Config(InitialLeader initialLeader, ElectionOptions options) {
-            this(initialLeader, options, Optional.empty());
-        }
     }
 
     @Override

@@ -132,7 +132,8 @@ class BullyElectionTest {
 
     @Test
     void waitsForOthersAfterACrashIfConfigured() {
-        ElectionOptions waits = new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM);
+        ElectionOptions waits =
+                new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, false, Optional.empty());
         Bully.Config silent = new Bully.Config(
                 ANSWER, COORDINATOR, Optional.of(PROBE), InitialLeader.NONE, waits, Bully.Config.Bug.NONE);
 

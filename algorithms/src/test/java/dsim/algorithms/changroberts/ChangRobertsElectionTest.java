@@ -22,6 +22,7 @@ import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect.Noted;
 import dsim.testkit.RecordingContext.Effect.Sent;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** One node of a one-way ring alone: id 3, followed by id 1 at p2, on a ring of the ids 3, 1, 5. */
@@ -37,7 +38,7 @@ class ChangRobertsElectionTest {
             new ChangRobertsElection(THREE, RING, config(InitialLeader.HIGHEST), context);
 
     private static ChangRoberts.Config config(InitialLeader initialLeader) {
-        return new ChangRoberts.Config(initialLeader, USUAL);
+        return new ChangRoberts.Config(initialLeader, USUAL, Optional.empty());
     }
 
     private void startFollowingFive() {

@@ -13,6 +13,7 @@ import dsim.algorithms.election.protocol.ProcessId;
 import dsim.codec.MalformedMessageException;
 import dsim.testkit.RecordingContext;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Each kind of message of Chang and Roberts. */
@@ -28,7 +29,7 @@ class ChangRobertsMessageTest {
 
     @Test
     void isHandledByANode() {
-        ChangRoberts.Config config = new ChangRoberts.Config(InitialLeader.NONE, USUAL);
+        ChangRoberts.Config config = new ChangRoberts.Config(InitialLeader.NONE, USUAL, Optional.empty());
 
         Samples.assertEachIsTaken(
                 ChangRobertsElection.factory(electorate(3), config).create(new RecordingContext<>(p(2))), SAMPLES);

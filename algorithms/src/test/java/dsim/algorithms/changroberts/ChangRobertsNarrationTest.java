@@ -15,6 +15,7 @@ import dsim.algorithms.election.report.ElectionNarration;
 import dsim.codec.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Chang and Roberts' algorithm as a classroom hears it. */
@@ -22,8 +23,9 @@ class ChangRobertsNarrationTest {
 
     @Test
     void describesTheCandidates() {
-        ElectionOptions waits = new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM);
-        ChangRoberts.Config config = new ChangRoberts.Config(InitialLeader.NONE, waits);
+        ElectionOptions waits =
+                new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, false, Optional.empty());
+        ChangRoberts.Config config = new ChangRoberts.Config(InitialLeader.NONE, waits, Optional.empty());
         SmallWorld<ChangRobertsMessage, Void> world =
                 new SmallWorld<>(upTo(3), ChangRobertsElection.factory(ring(List.of(1, 3, 2)), config), Refusal.SILENT);
         ElectionNarration narration = new ElectionNarration(ChangRobertsMessage.COUNTED, ChangRobertsMessage::content);

@@ -24,6 +24,7 @@ import dsim.random.Seed;
 import dsim.random.StreamKey;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +118,8 @@ class ChangRobertsTheoryTest {
     private static ElectionCost measured(List<Integer> ids) {
         SmallWorld<ChangRobertsMessage, Void> world = new SmallWorld<>(
                 upTo(ids.size()),
-                ChangRobertsElection.factory(ring(ids), new ChangRoberts.Config(InitialLeader.NONE, USUAL)),
+                ChangRobertsElection.factory(
+                        ring(ids), new ChangRoberts.Config(InitialLeader.NONE, USUAL, Optional.empty())),
                 Refusal.SILENT);
         ElectionMessages messages = world.listen(new ElectionMessages(ChangRobertsMessage.COUNTED, ImmutableMap.of()));
         Condition agreed = world.listen(ElectionChecks.leaderAgreed(world.listen(new Leadership())));

@@ -8,13 +8,15 @@ import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.Member;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.codec.Transport;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The processes of the tests: p1, p2 and so on, of which the last wins in either order. */
 public final class Processes {
 
     /** Nodes elect at start, the largest id wins, and messages are datagrams. */
-    public static final ElectionOptions USUAL = new ElectionOptions(true, IdOrder.LARGEST, Transport.Kind.DATAGRAM);
+    public static final ElectionOptions USUAL =
+            new ElectionOptions(true, IdOrder.LARGEST, Transport.Kind.DATAGRAM, false, Optional.empty());
 
     private Processes() {}
 

@@ -88,10 +88,6 @@ public final class QuoteBoard {
     private Optional<BellmanFordWork> firstWork = Optional.empty();
     private boolean isLimitReached;
 
-    public QuoteBoard(QuoteRules rules) {
-        this(rules, Search.INCREMENTAL);
-    }
-
     public QuoteBoard(QuoteRules rules, Search method) {
         this(rules, method, true, Fee.NONE, Rates.MOST_OF_FEED);
     }

@@ -17,9 +17,6 @@ public record InventoryItem(int type, Hash256 hash) {
     /** Requests a block in compact form (BIP 152). The answer may be the whole block with witnesses. */
     public static final int COMPACT_BLOCK = 4;
 
-    /** Requests a transaction with its witness. */
-    public static final int WITNESS_TX = 0x4000_0001;
-
     /** Requests a block with its witnesses. */
     public static final int WITNESS_BLOCK = 0x4000_0002;
 

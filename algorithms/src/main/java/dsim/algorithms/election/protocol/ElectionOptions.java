@@ -30,11 +30,6 @@ public record ElectionOptions(
                 hidden = true)
         Optional<Duration> lateAfter) {
 
-    /** The options of nodes that start together. */
-    public ElectionOptions(boolean electOnStart, IdOrder order, Transport.Kind transport) {
-        this(electOnStart, order, transport, false, Optional.empty());
-    }
-
     /** Whether a node that starts without a leader holds an election. A restarted node is late too. */
     public boolean elects(boolean isLate) {
         return electOnStart || (electIfLate && isLate);

@@ -27,17 +27,6 @@ public record DialectOverrides(
         @Param(value = "format of a leader's announcement", hidden = true)
         Optional<Announcing> announcing) {
 
-    static final DialectOverrides NONE = new DialectOverrides(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-
     /** The first word of a message. */
     public record Verb(String text) {
 

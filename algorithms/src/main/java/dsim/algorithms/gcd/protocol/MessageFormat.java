@@ -16,11 +16,6 @@ public record MessageFormat(
 
         DialectOverrides overrides) {
 
-    /** The format of a dialect as published. */
-    public MessageFormat(Dialect dialect, int pickle) {
-        this(dialect, pickle, DialectOverrides.NONE);
-    }
-
     public String join() {
         return overrides.joinVerb().map(Verb::text).orElse(dialect.join);
     }

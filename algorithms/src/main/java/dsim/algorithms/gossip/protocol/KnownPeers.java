@@ -38,11 +38,6 @@ public final class KnownPeers {
         list.forEach(each -> put(each.address(), Math.max(0, each.degree())));
     }
 
-    /** Counts one more link of the peer at a position. */
-    public void addLink(int position) {
-        degrees[position]++;
-    }
-
     /** Adds one peer, before any has been removed. */
     public void put(Address address, int degree) {
         int slot = slot(address);

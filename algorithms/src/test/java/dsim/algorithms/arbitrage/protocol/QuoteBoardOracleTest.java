@@ -48,12 +48,15 @@ class QuoteBoardOracleTest {
         QuoteRules rules = new QuoteRules(QuoteBoardTest.RULES.maxAge(), 1e-12, inverse);
         List<Quote> table = table(rng);
 
-        List<Cycle> found = found(new QuoteBoard(rules), table);
+        List<Cycle> found = found(new QuoteBoard(rules, ArbitrageConfig.Search.INCREMENTAL), table);
 
         List<Cycle> all = loopsThatPay(table, inverse, rules.toleranceOfCycle());
         assertEquals(all.stream().min(Cycle.BETTER_FIRST), found.stream().findFirst());
         assertTrue(all.containsAll(found), () -> found + " are not all among " + all);
-        assertEquals(found, found(new QuoteBoard(rules), rng.shuffled(table)), "the order of the quotes says nothing");
+        assertEquals(
+                found,
+                found(new QuoteBoard(rules, ArbitrageConfig.Search.INCREMENTAL), rng.shuffled(table)),
+                "the order of the quotes says nothing");
     }
 
     @SeededTest(seeds = 300)
@@ -70,7 +73,10 @@ class QuoteBoardOracleTest {
         List<Cycle> all = loopsThatPay(table, rules.inverse(), StrictMath.expm1(tolerance));
         assertTrue(all.containsAll(found), () -> found + " are not all among " + all);
         assertEquals(all.isEmpty(), found.isEmpty());
-        assertEquals(found(new QuoteBoard(rules), table).isEmpty(), found.isEmpty());
+        assertEquals(
+                found(new QuoteBoard(rules, ArbitrageConfig.Search.INCREMENTAL), table)
+                        .isEmpty(),
+                found.isEmpty());
         if (tolerance < 0.01) {
             assertEquals(
                     found.stream().findFirst(),

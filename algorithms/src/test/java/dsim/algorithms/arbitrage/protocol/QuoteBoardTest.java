@@ -54,7 +54,7 @@ public class QuoteBoardTest {
     }
 
     private static List<Cycle> found(QuoteRules rules, List<Quote> table) {
-        QuoteBoard board = new QuoteBoard(rules);
+        QuoteBoard board = new QuoteBoard(rules, ArbitrageConfig.Search.INCREMENTAL);
         long now = table.get(0).micros();
         table.forEach(quote -> assertEquals(Outcome.IN_FORCE, board.put(quote, now)));
         return board.update(now).stream().map(Update::cycle).toList();
@@ -138,7 +138,7 @@ public class QuoteBoardTest {
 
     @Test
     void doesNotInvertABidWhoseAskIsLost() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
         table("EUR USD 1.10, USD EUR 0.90, GBP USD 1.25, USD GBP 0.79, EUR GBP 0.885, GBP EUR 1.12")
                 .forEach(quote -> board.put(quote, 0));
         assertEquals(List.of(), board.update(0));
@@ -200,7 +200,7 @@ public class QuoteBoardTest {
 
     @Test
     void tracksAHundredCyclesAndReportsTheLimit() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
         for (int i = 0; i <= QuoteBoard.CYCLES_MAX; i++) {
             assertFalse(board.isLimitReached());
             board.put(new Quote(i, new Currency(2 * i), new Currency(2 * i + 1), 2), i);
@@ -243,7 +243,7 @@ public class QuoteBoardTest {
 
     @Test
     void keepsAQuoteUntilItsMaximumAge() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
         board.put(quote(0, "EUR USD 1.1"), 0);
         board.put(quote(SECOND, "GBP USD 1.25"), SECOND);
         board.put(quote(SECOND, "EUR GBP 0.9"), SECOND);
@@ -255,7 +255,7 @@ public class QuoteBoardTest {
 
     @Test
     void ignoresAQuoteThatHasExpiredOnArrival() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
 
         assertEquals(Outcome.IN_FORCE, board.put(quote(0, "EUR USD 1.1"), 1_500_000));
         assertEquals(Outcome.STALE, board.put(quote(0, "GBP USD 1.25"), 1_500_001));
@@ -263,7 +263,7 @@ public class QuoteBoardTest {
 
     @Test
     void ignoresAQuoteOlderThanTheLatestOfItsPair() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
 
         assertEquals(Outcome.IN_FORCE, board.put(quote(2000, "EUR USD 1.1"), 2000));
         assertEquals(Outcome.OUT_OF_ORDER, board.put(quote(1999, "EUR USD 1.2"), 2000));
@@ -275,7 +275,7 @@ public class QuoteBoardTest {
 
     @Test
     void endsACycleWhenANewPriceReplacesItsQuote() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
         table("EUR USD 1.1, GBP USD 1.25, EUR GBP 0.9").forEach(quote -> board.put(quote, 0));
         board.update(0);
 
@@ -288,7 +288,7 @@ public class QuoteBoardTest {
 
     @Test
     void limitsTheNumberOfCurrencies() {
-        QuoteBoard board = new QuoteBoard(RULES);
+        QuoteBoard board = new QuoteBoard(RULES, ArbitrageConfig.Search.INCREMENTAL);
         for (int i = 0; i < 300; i++) {
             Quote quote = new Quote(0, new Currency(2 * i), new Currency(2 * i + 1), 1);
             assertEquals(i < 128 ? Outcome.IN_FORCE : Outcome.TOO_MANY_CURRENCIES, board.put(quote, 0));

@@ -55,9 +55,10 @@ class BitcoinWireTest {
 
     private static final Address SELF = Address.of("p1", 8333);
     private static final BitcoinWire WIRE = new BitcoinWire(BitcoinNetwork.MAIN);
+    private static final int WITNESS_TX = 0x4000_0001;
     private static final Hash256 HASH = Hash256.ofContent((byte) 1);
     private static final ImmutableList<InventoryItem> ITEMS =
-            ImmutableList.of(InventoryItem.block(HASH), new InventoryItem(InventoryItem.WITNESS_TX, HASH));
+            ImmutableList.of(InventoryItem.block(HASH), new InventoryItem(WITNESS_TX, HASH));
 
     /** One of each message that a peer may say. */
     private static final ImmutableList<BitcoinMessage> SAMPLES = ImmutableList.of(

@@ -77,7 +77,7 @@ public class GcdBullyTest {
                 true,
                 true,
                 true,
-                new MessageFormat(dialect, 4));
+                Formats.published(dialect, 4));
     }
 
     private GcdBully started(IdOrder order) {

@@ -35,7 +35,7 @@ class GcdClientTest {
     private final RecordingContext<GroupMessage, Timer> context = new RecordingContext<>(Address.of("127.0.0.1", 9));
     private final GcdClient client = new GcdClient(
             new GcdClient.Config(
-                    GCD, Duration.ofSeconds(5), Duration.ofMillis(1500), new MessageFormat(Dialect.F22, 4)),
+                    GCD, Duration.ofSeconds(5), Duration.ofMillis(1500), Formats.published(Dialect.F22, 4)),
             context);
 
     private ImmutableList<Observation> noted() {

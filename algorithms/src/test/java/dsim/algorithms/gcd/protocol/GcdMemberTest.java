@@ -27,7 +27,7 @@ class GcdMemberTest {
             new RecordingContext<>(Address.of("127.0.0.1", 23015));
 
     private GcdMember member(Optional<Duration> answersAfter) {
-        return new GcdMember(new GcdMember.Config(answersAfter, new MessageFormat(Dialect.F22, 4)), context);
+        return new GcdMember(new GcdMember.Config(answersAfter, Formats.published(Dialect.F22, 4)), context);
     }
 
     @Test

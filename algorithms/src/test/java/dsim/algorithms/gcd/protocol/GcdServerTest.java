@@ -24,7 +24,7 @@ class GcdServerTest {
 
     private final RecordingContext<GroupMessage, Void> context = new RecordingContext<>(Address.of("127.0.0.1", 23600));
     private final GcdServer gcd = new GcdServer(
-            new GcdServer.Config(Lab.BOTH, Hosts.ANY, Optional.empty(), new MessageFormat(Dialect.F22, 4)), context);
+            new GcdServer.Config(Lab.BOTH, Hosts.ANY, Optional.empty(), Formats.published(Dialect.F22, 4)), context);
 
     private static Address at(int port) {
         return Address.of("127.0.0.1", port);

@@ -10,6 +10,7 @@ import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.Asking;
 import dsim.algorithms.gcd.protocol.Dialect;
 import dsim.algorithms.gcd.protocol.DialectOverrides;
+import dsim.algorithms.gcd.protocol.Formats;
 import dsim.algorithms.gcd.protocol.GcdServer;
 import dsim.algorithms.gcd.protocol.GcdServer.Config.Hosts;
 import dsim.algorithms.gcd.protocol.GcdServer.Config.Lab;
@@ -62,12 +63,12 @@ class GroupCodecTest {
     }
 
     private static Codec<GroupMessage> peer(Dialect term) {
-        return GroupTransport.peer(new MessageFormat(term, 4)).codec(SELF);
+        return GroupTransport.peer(Formats.published(term, 4)).codec(SELF);
     }
 
     private static Codec<GroupMessage> gcd(Lab lab) {
         return GroupTransport.gcd(
-                        new GcdServer.Config(lab, Hosts.LOCAL, Optional.empty(), new MessageFormat(Dialect.F22, 4)))
+                        new GcdServer.Config(lab, Hosts.LOCAL, Optional.empty(), Formats.published(Dialect.F22, 4)))
                 .codec(SELF);
     }
 
@@ -76,7 +77,7 @@ class GroupCodecTest {
     void acceptsTheGreetingOfEveryYearInTheDialectAnyOnly(Dialect member, Dialect client, boolean isAccepted)
             throws MalformedMessageException {
         Codec<GroupMessage> codec =
-                GroupTransport.member(new MessageFormat(member, 4)).codec(SELF);
+                GroupTransport.member(Formats.published(member, 4)).codec(SELF);
 
         GroupMessage read = heard(codec, HexFormat.of().parseHex(said(client, new GroupMessage.Hello())));
 

@@ -12,6 +12,7 @@ import dsim.algorithms.gcd.protocol.Announcing;
 import dsim.algorithms.gcd.protocol.Answering;
 import dsim.algorithms.gcd.protocol.Asking;
 import dsim.algorithms.gcd.protocol.Dialect;
+import dsim.algorithms.gcd.protocol.Formats;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.algorithms.gcd.protocol.GroupMessage.Addresses;
 import dsim.algorithms.gcd.protocol.GroupMessage.Coordinator;
@@ -82,9 +83,9 @@ class PythonReadsTest {
     @Test
     void messagesOfAllTermsShapesAndProtocols() throws IOException {
         ImmutableSet.Builder<String> said = ImmutableSet.builder();
-        MessageFormat usual = new MessageFormat(Dialect.F22, 4);
+        MessageFormat usual = Formats.published(Dialect.F22, 4);
         for (Dialect dialect : Dialect.values()) {
-            MESSAGES.forEach(message -> said.add(said(message, new MessageFormat(dialect, 4))));
+            MESSAGES.forEach(message -> said.add(said(message, Formats.published(dialect, 4))));
         }
         for (Asking shape : Asking.values()) {
             said.add(said(new Election(Optional.of(A), Optional.of(B), BOTH, Optional.of(shape)), usual));
@@ -96,7 +97,7 @@ class PythonReadsTest {
             said.add(said(new Coordinator(Optional.of(B), Optional.of(A), BOTH, Optional.of(shape)), usual));
         }
         for (int protocol = 2; protocol <= 5; protocol++) {
-            MessageFormat format = new MessageFormat(Dialect.F22, protocol);
+            MessageFormat format = Formats.published(Dialect.F22, protocol);
             MESSAGES.forEach(message -> said.add(said(message, format)));
         }
 

@@ -169,7 +169,7 @@ class PeerRegistryTest {
         listed.forEach(each -> expected.add(new PeerEntry(peer(each).address(), (int)
                 links.stream().filter(link -> link.contains(each)).count())));
         assertEquals(Set.copyOf(expected), Set.copyOf(quick.listFor(NOBODY)));
-        assertEquals(expected.size(), quick.size());
+        assertEquals(expected.size(), quick.listFor(NOBODY).size());
     }
 
     private static PeerId peer(int number) {

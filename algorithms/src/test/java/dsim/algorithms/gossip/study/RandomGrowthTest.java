@@ -44,7 +44,9 @@ class RandomGrowthTest {
             known.put(Address.of("p0", 1), 0);
             for (int newcomer = 1; newcomer < 300; newcomer++) {
                 int[] chosen = rule.choose(known, rule.wanted(newcomer), rng);
-                IntStream.of(chosen).forEach(known::addLink);
+                for (int position : chosen) {
+                    known.put(known.address(position), known.degree(position) + 1);
+                }
                 known.put(Address.of("p" + newcomer, 1), chosen.length);
             }
 
