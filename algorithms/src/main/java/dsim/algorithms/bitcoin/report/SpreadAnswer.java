@@ -1,22 +1,15 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.bitcoin.history.BlockSpread;
-import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
-import dsim.trace.StateSink;
-import dsim.trace.TraceEvent;
 
 /** Says how far tampered blocks have spread, and whether the nodes agree at the end. */
-public record SpreadAnswer(BlockSpread spread) implements ReportObserver, StateSink {
-
-    @Override
-    public void on(TraceEvent event) {
-        // the aggregate receives the events
-    }
+public record SpreadAnswer(BlockSpread spread) implements PassiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {

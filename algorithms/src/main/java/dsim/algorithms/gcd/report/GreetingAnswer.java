@@ -1,27 +1,22 @@
 package dsim.algorithms.gcd.report;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.gcd.history.Greetings;
 import dsim.algorithms.gcd.history.Greetings.Client;
 import dsim.algorithms.gcd.history.Greetings.Reply;
-import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
-import dsim.trace.StateSink;
-import dsim.trace.TraceEvent;
 import java.util.Comparator;
 import java.util.List;
 
 /** The answer of lab 1, simulated or live: each member with its greeting, or the reason why none came. */
-public record GreetingAnswer(Greetings history) implements ReportObserver, StateSink {
+public record GreetingAnswer(Greetings history) implements PassiveObserver {
 
     private static final int SHOWN_MAX = 9;
-
-    @Override
-    public void on(TraceEvent event) {}
 
     @Override
     public ImmutableList<Section> sections() {

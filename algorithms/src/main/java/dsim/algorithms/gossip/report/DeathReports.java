@@ -1,23 +1,21 @@
 package dsim.algorithms.gossip.report;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.gossip.history.DeathWords;
 import dsim.algorithms.gossip.history.Deaths;
 import dsim.algorithms.gossip.history.Deaths.Removal;
 import dsim.algorithms.gossip.history.Deaths.Report;
 import dsim.algorithms.gossip.history.SeedEntries;
 import dsim.algorithms.gossip.protocol.PeerId;
-import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Emphasis;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
-import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Tells who has missed the replies of which peer, which seeds were told, and which seeds have removed that peer. */
-public record DeathReports(Deaths deaths, SeedEntries entries) implements ReportObserver {
-
-    @Override
-    public void on(TraceEvent event) {}
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of();
-    }
+public record DeathReports(Deaths deaths, SeedEntries entries) implements PassiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {

@@ -1,15 +1,14 @@
 package dsim.algorithms.gossip.report;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Doubles;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.gossip.history.DeathWords;
 import dsim.algorithms.gossip.history.Deaths;
 import dsim.algorithms.gossip.history.Deliveries;
 import dsim.algorithms.gossip.history.Failures;
 import dsim.algorithms.gossip.history.Overlay;
 import dsim.check.Measurement;
-import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
@@ -19,7 +18,6 @@ import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.WordList;
-import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,15 +26,7 @@ import java.util.List;
  * receive the events.
  */
 public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures failures, Deaths deaths)
-        implements ReportObserver {
-
-    @Override
-    public void on(TraceEvent event) {}
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of();
-    }
+        implements PassiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {

@@ -1,29 +1,19 @@
 package dsim.algorithms.torrent.report;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Deployment;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.torrent.history.Distribution;
 import dsim.algorithms.torrent.protocol.SwarmConfig;
-import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Section;
-import dsim.trace.TraceEvent;
 import java.util.Optional;
 
 /**
  * Tells the user if peers limit their uploads to less than their links allow, because a faster link then changes
  * nothing.
  */
-public record UploadLimits(Deployment<SwarmConfig> run) implements ReportObserver {
-
-    @Override
-    public void on(TraceEvent event) {}
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of();
-    }
+public record UploadLimits(Deployment<SwarmConfig> run) implements PassiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {

@@ -1,10 +1,9 @@
 package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.gossip.history.DeathWords;
 import dsim.algorithms.gossip.history.Deaths;
-import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Emphasis;
@@ -14,26 +13,15 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.scenarios.program.watch.ProgramDeaths.Crash;
 import dsim.scenarios.program.watch.ProgramDeaths.FalseDeath;
-import dsim.trace.TraceEvent;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Tells which programs have given up a crashed peer and when, and which live peer was given up. */
-record DeathAnswer(ProgramDeaths deaths) implements ReportObserver {
+record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
 
     private record Row(long atNanos, String reporter, Crash crash) {}
-
-    @Override
-    public void on(TraceEvent event) {
-        // the aggregate receives the events
-    }
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of();
-    }
 
     @Override
     public ImmutableList<Section> sections() {

@@ -1,8 +1,8 @@
 package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.SharedAggregates;
+import dsim.algorithm.advice.PassiveObserver;
 import dsim.algorithms.clocks.history.TrueClocks;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
@@ -12,14 +12,13 @@ import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.scenarios.program.watch.ProgramRing.Mismatch;
-import dsim.trace.TraceEvent;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Shows what the labs ask of a student's programs: the remaining error of each clock, and the wrong fingers. */
-record LabAnswer(ProgramClocks clocks, ProgramRing ring) implements ReportObserver {
+record LabAnswer(ProgramClocks clocks, ProgramRing ring) implements PassiveObserver {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int ROWS_SHOWN = 8;
@@ -28,16 +27,6 @@ record LabAnswer(ProgramClocks clocks, ProgramRing ring) implements ReportObserv
     /** The build for browsers leaves this method out, and with it the code that judges clocks and rings. */
     static ReportObserver of(SharedAggregates run) {
         return new LabAnswer(run.of(ProgramClocks.AGGREGATE), run.of(ProgramRing.AGGREGATE));
-    }
-
-    @Override
-    public void on(TraceEvent event) {
-        // the aggregates receive the events
-    }
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return ImmutableSet.of();
     }
 
     @Override
