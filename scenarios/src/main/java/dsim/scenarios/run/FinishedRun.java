@@ -72,7 +72,8 @@ public record FinishedRun(
         return new FinishedRun(result, ending, plannedFaults, duties, found, ImmutableList.copyOf(rows));
     }
 
-    // A user's program passes a bare RunResult from ScenarioRun to RunReport. Only that path needs the methods below.
+    // The methods below serve callers that pass a bare RunResult to RunReport: users' programs, and in dsim itself
+    // Results, RunRecord and TestScenario.
 
     /** Returns the result for a user's program, with a hint that {@link #ofReleased} reads. */
     RunResult released() {
@@ -80,7 +81,7 @@ public record FinishedRun(
         return hasDrawnFaults ? result.withLast(new Hint.DrawnFaults(plannedFaults)) : result;
     }
 
-    /** Recovers what a report needs from a result that has passed through a released method. */
+    /** Recovers what a report needs from a bare result. */
     public static FinishedRun ofReleased(RunResult result) {
         boolean isStopped = result.verdicts().stream().map(Verdict::name).anyMatch(ScenarioRun.NOT_STOPPED::equals);
         int plannedFaults = result.ledger().lines().size();

@@ -13,7 +13,6 @@ import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
-import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.live.LiveReplayRun;
 import dsim.scenarios.live.RemoteSentences;
 import dsim.scenarios.model.Scenario;
@@ -172,10 +171,8 @@ public final class ReplaySession implements Closeable {
     /** If the algorithm lacks data for the replay, the user still gets the stored results. */
     private Verification verify(RecordedRun run) throws IOException, BrokenRecordException {
         try {
-            Optional<Scenario> whole =
-                    run.record().plan().until().map(any -> run.reading().orThrow());
             Verification verification = Verification.of(
-                    run, watchers.newRun().findCausesWith(new Investigation(console.algorithms(), whole)));
+                    run, watchers.newInvestigatedRun(run.record().plan(), run.reading()));
             endRun();
             Optional<String> modification = verification.modification();
             if (modification.isPresent()) {

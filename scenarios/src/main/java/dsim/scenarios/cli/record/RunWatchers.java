@@ -8,10 +8,13 @@ import dsim.scenarios.cli.console.Progress;
 import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.diagram.SpaceTimeRecorder;
+import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Debugger;
 import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.RunPlan;
 import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.run.SimulatedRun;
@@ -78,6 +81,16 @@ public final class RunWatchers implements AutoCloseable {
         SimulatedRun run = ScenarioRun.with(scenario, listeners().toArray(TraceSink[]::new));
         debugger.ifPresent(run::debugWith);
         return run;
+    }
+
+    /**
+     * Like {@link #newRun}, for a run that also searches for the causes of a failure.
+     *
+     * @param reading the whole scenario, which {@code plan} may cut short
+     */
+    public SimulatedRun newInvestigatedRun(RunPlan plan, ParseResult reading) {
+        Optional<Scenario> whole = plan.until().map(any -> reading.orThrow());
+        return newRun().findCausesWith(new Investigation(console.algorithms(), whole));
     }
 
     /** Clears the line of progress. Call this before you print. */

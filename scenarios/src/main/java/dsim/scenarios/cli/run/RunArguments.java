@@ -34,6 +34,10 @@ record RunArguments(
 
     /** Whether standard output carries the log as JSON, so that the report must go to standard error. */
     boolean printsJsonLog() {
+        return printsJsonLog(log, out);
+    }
+
+    static boolean printsJsonLog(LogFormat log, Optional<Path> out) {
         return log == LogFormat.JSON && out.isEmpty();
     }
 

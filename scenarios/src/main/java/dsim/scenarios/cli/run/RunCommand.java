@@ -100,7 +100,7 @@ public final class RunCommand implements Callable<Integer> {
 
     /** Checks the options, and compiles the scenario with the user's changes. */
     private RunArguments read() {
-        boolean printsEvents = story.isAsked() || log == LogFormat.COLUMNS || (log == LogFormat.JSON && out.isEmpty());
+        boolean printsEvents = story.isAsked() || log == LogFormat.COLUMNS || RunArguments.printsJsonLog(log, out);
         if (files.isJson() && printsEvents) {
             throw new UsageException("--json cannot be combined with --narrate or --node, or with --log without --out");
         }
