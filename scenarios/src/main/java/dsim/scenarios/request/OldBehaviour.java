@@ -36,11 +36,10 @@ public record OldBehaviour(Request request, ImmutableMap<String, String> correct
         Map<String, String> corrections = new LinkedHashMap<>();
         Map<String, Tree.Mapping> groups = request.tree().mappingsIn("nodes");
         for (Group group : scenario.groups()) {
-            if (Objects.requireNonNull(groups.get(group.name())).value("params").orElse(null)
-                            instanceof Tree.Mapping params
-                    && !group.runsPrograms()) {
+            Tree.Mapping written = Objects.requireNonNull(groups.get(group.name()));
+            if (!group.runsPrograms()) {
                 ConfigSchema.of(group.algorithm().config()).switches().forEach((key, number) -> {
-                    if (params.text(key).equals(Optional.of("false"))) {
+                    if (written.text("params", key).equals(Optional.of("false"))) {
                         Revision revision = group.algorithm().revisions().get(number - Revision.FIRST - 1);
                         corrections.put(
                                 "nodes." + group.name() + ".params." + key + "=true",

@@ -37,12 +37,10 @@ final class SizeLimit {
     }
 
     private static Optional<Edit> longer(Tree.Mapping scenario, Places.Size size, String bytes) {
-        if (!(scenario.value("stop").orElse(null) instanceof Tree.Mapping stop)) {
-            return Optional.empty();
-        }
+
         List<String> ends = Splitter.on("..")
                 .trimResults()
-                .splitToList(stop.text("done-between").orElse(""));
+                .splitToList(scenario.text("stop", "done-between").orElse(""));
         try {
             long hours = (long) Math.ceil(ValueTypes.SIZE.parse(bytes)
                     / GIBIBYTE

@@ -59,10 +59,8 @@ public final class IdleInputs {
     private static boolean isSetBeside(Edit edit, String parameter, Tree.Mapping scenario) {
         return scenario.mappingsIn("nodes").entrySet().stream()
                 .filter(group -> edit.isWithin("nodes." + group.getKey()))
-                .anyMatch(group -> group.getValue().value("params").orElse(null) instanceof Tree.Mapping params
-                        && params.text(parameter)
-                                .filter(value -> !value.equals("none"))
-                                .isPresent());
+                .flatMap(group -> group.getValue().text("params", parameter).stream())
+                .anyMatch(value -> !value.equals("none"));
     }
 
     /**

@@ -108,6 +108,16 @@ public sealed interface Tree {
             return value(key).filter(Leaf.class::isInstance).map(leaf -> ((Leaf) leaf).text());
         }
 
+        /** A key's value, if that is a mapping. */
+        public Optional<Mapping> mapping(String key) {
+            return value(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
+        }
+
+        /** The text of a key within a section, such as {@code latency} in {@code network}. */
+        public Optional<String> text(String section, String key) {
+            return mapping(section).flatMap(inner -> inner.text(key));
+        }
+
         /** The mappings directly within a key's value: by their keys, or by their indexes in a list. */
         public Map<String, Mapping> mappingsIn(String key) {
             Tree section = value(key).orElse(null);
