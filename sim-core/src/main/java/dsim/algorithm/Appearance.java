@@ -25,7 +25,7 @@ import java.util.OptionalDouble;
  */
 public final class Appearance {
 
-    /** What the state of a group means. Each meaning has the same colour on every page. */
+    /** The kind of state that the nodes of a group are in. Each meaning has the same colour on every page. */
     public enum Meaning {
         /** The node has a privilege, such as a lock. Green, like the holder of a role. */
         LEADING,

@@ -70,9 +70,10 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
      * @param hasVirtualMembers whether a node may have several members
      */
     public ChordAppearances(ChordConfig config, List<Address> nodes, boolean hasVirtualMembers) {
-        this.fingers = new FingerTables(config);
+
         this.keys = new KeyTables(config);
         this.working = new LookupSteps(config, nodes);
+        this.fingers = working.fingers();
         this.isExercise = new ChordTerms(config).isExercise();
         this.circle = BigInteger.ONE.shiftLeft(config.format().space().bits()).doubleValue();
         this.nodes = new HashSet<>(nodes);
@@ -81,7 +82,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
-        fingers.on(event);
+
         keys.on(event);
         List<String> steps = working.steps(event).orElse(List.of());
         if (!isExercise
@@ -106,21 +107,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             } else if (!newcomers.contains(linked.self().id())) {
                 admitSuccessors(linked);
             }
-            changed.put(
-                    place(linked.self()),
-                    isExercise
-                            ? of(linked)
-                            : of(linked)
-                                    .step(
-                                            before == null && isNews
-                                                    ? name(linked.self()) + " joins the ring at id " + linked.self()
-                                                    : "")
-                                    .news(
-                                            isNews
-                                                    ? next.map(peer -> name(linked.self()) + " takes " + name(peer)
-                                                                    + " as its successor")
-                                                            .orElse("")
-                                                    : ""));
+            changed.put(place(linked.self()), isNews && !isExercise ? withNews(linked, before == null) : of(linked));
             showMemberBefore(linked.self().id(), changed);
         } else if (event.subject() instanceof Left left) {
             remove(left.self(), changed);
@@ -142,6 +129,16 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
             showAgain(entry.self(), changed);
         }
         return ImmutableMap.copyOf(changed);
+    }
+
+    /** Shows a member that has a new successor. */
+    private Appearance withNews(Linked member, boolean hasJoined) {
+        String name = name(member.self());
+        return of(member)
+                .step(hasJoined ? name + " joins the ring at id " + member.self() : "")
+                .news(successor(member)
+                        .map(peer -> name + " takes " + name(peer) + " as its successor")
+                        .orElse(""));
     }
 
     private void admitSuccessors(Linked member) {

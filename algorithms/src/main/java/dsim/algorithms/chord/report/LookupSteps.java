@@ -53,6 +53,11 @@ public final class LookupSteps implements Terms {
         return ring.stream().findFirst().map(first -> new LookupSteps((ChordConfig) first.config(), nodes));
     }
 
+    /** The fingers, which follow the events that {@link #steps} reads. */
+    FingerTables fingers() {
+        return fingers;
+    }
+
     @Override
     public String nameOf(Address node) {
         return terms.isExercise() && givenIds.containsKey(node) ? "node " + givenIds.get(node) : node.host();

@@ -60,8 +60,9 @@ final class ClockAverages {
 
     void onMachine(String node, long aheadNanos) {
         originNanos = machines.isEmpty() ? aheadNanos : originNanos;
-        machines.put(node, onDial(aheadNanos - originNanos));
-        range.accept(onDial(aheadNanos - originNanos));
+        long fromOrigin = onDial(aheadNanos - originNanos);
+        machines.put(node, fromOrigin);
+        range.accept(fromOrigin);
     }
 
     void onTime(ClockReading time) {

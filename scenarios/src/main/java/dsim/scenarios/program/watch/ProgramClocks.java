@@ -93,7 +93,7 @@ final class ProgramClocks implements TraceSink {
         String node = event.node().host();
         ClockReading reading = ClockReading.of(event, clock);
         machines.put(node, reading);
-        averages.onMachine(node, reading.aheadNanos() - steps.getOrDefault(node, 0L));
+        averages.onMachine(node, unsetAheadNanos(node));
         if (correctedActors.contains(event.node())) {
             times.put(event.node(), reading);
         }
