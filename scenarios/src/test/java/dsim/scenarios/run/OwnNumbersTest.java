@@ -89,6 +89,18 @@ class OwnNumbersTest {
                 0.3);
     }
 
+    /** Both runs are too long to keep their messages. Only a missed deadline is worth a repetition that finds them. */
+    @ParameterizedTest
+    @CsvSource({"400s, false", "399s, true"})
+    void aRunThatOnlyLackedTimeHasAnEmptyStory(String deadline, boolean hasMessages) {
+        JsonNode report = report("run torrent --size 128MiB --set stop.done-between=100s..400s"
+                + " --set expect=[{\"eventually\":\"peers-complete\",\"within\":\"" + deadline + "\"},"
+                + "{\"finally\":\"clients-complete\"}]");
+
+        assertEquals("fail", report.get("verdict").asString());
+        assertEquals(hasMessages, !report.required("story").isEmpty());
+    }
+
     /** The server needs 24 × 13.4 s = 322 s. */
     @ParameterizedTest
     @CsvSource({"done-between=100s..1h, 400, pass", "done-between=100s..250s, 250, fail", "at=100s, 100, fail"})
