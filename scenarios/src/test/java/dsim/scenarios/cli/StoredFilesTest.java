@@ -54,6 +54,7 @@ class StoredFilesTest {
     private static final String FIFTEENTH = "0.14.0";
     private static final String SIXTEENTH = "0.15.0";
     private static final String SEVENTEENTH = "0.16.0";
+    private static final String EIGHTEENTH = "0.17.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -81,7 +82,8 @@ class StoredFilesTest {
                 FOURTEENTH,
                 FIFTEENTH,
                 SIXTEENTH,
-                SEVENTEENTH)) {
+                SEVENTEENTH,
+                EIGHTEENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -242,11 +244,113 @@ class StoredFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dead-peer", "new-port"})
-    void includeProgramsThatReportDeadPeers(String name) {
+    @ValueSource(
+            strings = {"three", "three/events.jsonl", "ring-ids", "bully-ids", "shortened", "gcd-connections-fail"})
+    void ofTheEighteenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", EIGHTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    /** The clocks show 15:00, 14:50 and 15:25, so their average is 15:05. */
+    @Test
+    void keepTheClocksOfABerkeleyExercise() {
+        JsonNode report = identicalReplay("berkeley-times");
+
+        assertEquals(5 * 60, report.at("/round/0/correction").asDouble(), 1e-3);
+        assertEquals(15 * 60, report.at("/round/1/correction").asDouble(), 1e-3);
+        assertEquals(-20 * 60, report.at("/round/2/correction").asDouble(), 1e-3);
+        assertTrue(
+                report.at("/answer/0").asString().contains("15:05:00"),
+                report.at("/answer/0").asString());
+    }
+
+    /**
+     * The server answers 10:54:28.342, the round trip takes 20 ms, and a message needs at least 8 ms. The user has given
+     * the phone's clock but not the laptop's, so the answer is only about the phone.
+     */
+    @Test
+    void keepTheClocksOfACristianExercise() {
+        String answer = identicalReplay("cristian-time").at("/answer/0").asString();
+
+        assertTrue(answer.contains("10:54:28.352 ± 2 ms"), answer);
+        assertTrue(answer.contains("phone"), answer);
+        assertFalse(answer.contains("laptop"), answer);
+    }
+
+    /** The ring has the identifiers 2, 7 and 12. Each key belongs to the next identifier, so 15 wraps around to 2. */
+    @Test
+    void keepAListOfKeysAndTheirValue() {
+        JsonNode report = identicalReplay("chord-keys");
+
+        assertEquals(
+                List.of("6 at n2 (7)", "10 at n3 (12)", "15 at n1 (2)"),
+                report.path("chordRequests")
+                        .valueStream()
+                        .filter(request -> request.path("result").asString().equals("ripe"))
+                        .map(get -> get.path("key").asString() + " at "
+                                + get.path("owner").asString())
+                        .toList());
+    }
+
+    /**
+     * The limit is 8 h for each GiB, rounded up to whole hours, so 257 MiB is the first size that raises it above 2 h. The
+     * server sends the file at 10 Mbit/s.
+     */
+    @Test
+    void keepATimeLimitThatFollowsTheSize() {
+        JsonNode report = identicalReplay("large-file");
+
+        assertEquals("300s..3h", report.at("/overrides/stop.done-between").asString());
+        assertEquals(
+                257 * 8.0 * (1 << 20) / 10e6,
+                report.at("/clients/1/longestTime").asDouble(),
+                1);
+    }
+
+    /**
+     * Cristian's client begins 40 s ahead, and both of its messages take equally long, so no error remains. Berkeley's
+     * three clocks begin 0 s, 40 s and -10 s ahead, so they all end 10 s ahead.
+     */
+    @ParameterizedTest
+    @CsvSource({"printed-time, 1, 0", "printed-average, 3, 10"})
+    void includeProgramsThatPrintTheirClocks(String name, int clocks, double secondsAhead) {
         PythonLab.assumePython();
 
-        Shell.in(directory.resolve(SEVENTEENTH))
+        JsonNode times = identicalReplay(name, "--run-programs").path("printedTimes");
+
+        assertEquals(clocks, times.size());
+        for (JsonNode time : times) {
+            assertEquals(secondsAhead, time.required("error").asDouble(), 0.002);
+        }
+    }
+
+    /** Each of the three nodes prints its successor and four fingers. */
+    @Test
+    void includeProgramsThatPrintTheirSuccessors() {
+        PythonLab.assumePython();
+
+        JsonNode check = identicalReplay("printed-fingers", "--run-programs").at("/checks/0");
+
+        assertEquals("finally successors-right", check.path("name").asString());
+        assertEquals(3 * (1 + 4), check.at("/judged/count").asInt());
+    }
+
+    /** Replays a record of 0.17.0, asserts that the replay is identical and passes, and returns its JSON report. */
+    private JsonNode identicalReplay(String... arguments) {
+        Shell.Said said = Shell.in(directory.resolve(EIGHTEENTH))
+                .run(Stream.concat(Stream.of("replay", "--json"), Stream.of(arguments))
+                        .toArray(String[]::new));
+        said.assertSays(ExitCode.OK, "identical: ");
+        JsonNode report = JsonMapper.shared().readTree(said.out());
+        assertEquals("pass", report.path("verdict").asString());
+        return report;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.16.0, dead-peer", "0.16.0, new-port", "0.17.0, dead-peer", "0.17.0, new-port"})
+    void includeProgramsThatReportDeadPeers(String release, String name) {
+        PythonLab.assumePython();
+
+        Shell.in(directory.resolve(release))
                 .run("replay", name, "--run-programs")
                 .assertSays(ExitCode.OK, "identical: ");
     }
@@ -294,7 +398,8 @@ class StoredFilesTest {
                 FOURTEENTH,
                 FIFTEENTH,
                 SIXTEENTH,
-                SEVENTEENTH
+                SEVENTEENTH,
+                EIGHTEENTH
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -321,7 +426,8 @@ class StoredFilesTest {
                 FOURTEENTH,
                 FIFTEENTH,
                 SIXTEENTH,
-                SEVENTEENTH
+                SEVENTEENTH,
+                EIGHTEENTH
             })
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")

@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
@@ -14,8 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Since 0.8.0, each release has stored a recording of every {@code live} and {@code serve} command. */
@@ -72,6 +75,59 @@ class StoredRecordingsTest {
         assertEquals(
                 64,
                 JsonMapper.shared().readTree(json).at("/next/hash").asString().length());
+    }
+
+    /**
+     * The user has given the clocks 15:00, 14:50 and 15:25, whose average is 15:05. The delays of the real sockets add a
+     * fraction of a second.
+     */
+    @Test
+    void keepTheClocksThatTheUserHasGiven() {
+        JsonNode round = report("0.17.0/recordings/live-run-clock.rec").path("round");
+
+        assertEquals(3, round.size());
+        assertEquals(5 * 60, correction(round, "master"), 1);
+        assertEquals(15 * 60, correction(round, "kmc"), 1);
+        assertEquals(-20 * 60, correction(round, "mit"), 1);
+    }
+
+    /** Both runs were ended before the request that starts their election. */
+    @ParameterizedTest
+    @CsvSource({"live-run-too-short.rec, too short", "live-run-idle-starter.rec, --starter 2"})
+    void keepTheReasonWhyAShortRunHasFailed(String name, String reason) {
+        JsonNode report = report("0.17.0/recordings/" + name);
+
+        assertEquals("fail", report.path("verdict").asString());
+        assertTrue(
+                report.path("answer").toString().contains(reason),
+                report.path("answer").toString());
+    }
+
+    /** The user has asked for transaction 1 of a block that contains only its coinbase. */
+    @Test
+    void keepABlockThatLacksTheChosenTransaction() {
+        JsonNode report = report("0.17.0/recordings/live-bitcoin-missing-transaction.rec");
+
+        assertEquals("vacuous", report.path("verdict").asString());
+        assertEquals(3, report.path("height").asInt());
+        assertEquals(1, report.path("transactions").size());
+        assertTrue(report.path("tampering").isEmpty());
+    }
+
+    private JsonNode report(String recording) {
+        Shell.Said said =
+                Shell.in(directory).run("replay", RELEASES.resolve(recording).toString(), "--json");
+        said.assertSays(ExitCode.OK, "identical: ");
+        return JsonMapper.shared().readTree(said.out());
+    }
+
+    private static double correction(JsonNode round, String clock) {
+        return round.valueStream()
+                .filter(row -> row.path("clock").asString().equals(clock))
+                .findFirst()
+                .orElseThrow()
+                .required("correction")
+                .asDouble();
     }
 
     /** In these recordings, four keys with the same identifier have overwritten each other. */

@@ -1,0 +1,9 @@
+stop: {at: 30s}
+nodes:
+  p:
+    python: "peer.py {n}"
+    count: 3
+    start: {every: 10ms}
+    watch: [{line: '^add (.*)', link: $1}, {line: '^drop (.*)', unlink: $1}]
+faults: [{at: 5s, for: 2s, crash: p3}]
+expect: [{finally: dead-reported}, {finally: no-unreported-deaths}, {always: no-false-deaths}]
