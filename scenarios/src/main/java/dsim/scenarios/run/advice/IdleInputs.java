@@ -1,4 +1,4 @@
-package dsim.scenarios.run;
+package dsim.scenarios.run.advice;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
@@ -15,6 +15,8 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.Labs;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.ArrayList;
