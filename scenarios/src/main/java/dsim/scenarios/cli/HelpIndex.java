@@ -71,13 +71,10 @@ final class HelpIndex {
                 Language.JAVA.key(),
                 "your own Java program, unchanged; 'dsim new java NAME' creates an example",
                 "nodes: {p: {java: \"Peer.java {6000+n}\", count: 4}}");
-        add(ProgramAlgorithm.NO_EXCEPTION, of);
         words.add(
                 new Word(Sort.CHECK, "prints", of, Prints.DOC, "expect: [{eventually: {prints: Victory, node: p4}}]"));
         words.add(new Word(Sort.CHECK, "checker", of, Checker.DOC, "expect: [{finally: {checker: check.py}}]"));
-        python.checks().stream()
-                .filter(check -> words.stream().noneMatch(word -> word.name().equals(check.name())))
-                .forEach(check -> add(check, of));
+        python.checks().forEach(check -> add(check, of));
         for (Parameter<?> key : ProgramFormat.KEYS.all()) {
             key.byDefault()
                     .ifPresent(value -> words.add(new Word(

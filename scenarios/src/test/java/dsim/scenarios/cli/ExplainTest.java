@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.CheckDefinition;
+import dsim.scenarios.program.watch.ProgramAlgorithm;
+import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +83,22 @@ class ExplainTest {
 
         said.assertSays(0);
         assertTrue(said.out().lines().findFirst().orElseThrow().contains(partOfMeaning), said.out());
+    }
+
+    /** A lab may have a check of the same name, with other rules. */
+    @Test
+    void explainsEachCheckOfProgramsOnce() {
+        HelpIndex index = new HelpIndex(AlgorithmRegistry.ofClassPath()).withPrograms();
+
+        for (CheckDefinition<?> check : ProgramAlgorithm.ALGORITHM.checks()) {
+            assertEquals(
+                    List.of(check.doc()),
+                    index.words(HelpIndex.Sort.CHECK, "python").stream()
+                            .filter(word -> word.name().equals(check.name()))
+                            .map(HelpIndex.Word::doc)
+                            .toList(),
+                    check.name());
+        }
     }
 
     @Test
