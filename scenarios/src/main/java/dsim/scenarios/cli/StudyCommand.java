@@ -7,6 +7,7 @@ import dsim.algorithm.Study;
 import dsim.algorithms.election.study.Elections;
 import dsim.document.Command;
 import dsim.document.Document;
+import dsim.document.Status;
 import dsim.reports.stats.GraphSource;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
@@ -92,11 +93,12 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                 Document report = election.isGiven()
                         ? election.measure(console, (Elections.Options) given, trials, interruption)
                         : study.report().apply(given, trials);
-                files.print(console, report);
                 if (!interruption.isWanted()) {
+                    files.print(console, report);
                     files.write(report.withNext(Iterables.concat(List.of(again()), report.next())));
                     return ExitCode.of(report.status());
                 }
+                files.print(console, report.status() == Status.PASS ? inconclusive(report) : report);
             } catch (CancellationException e) {
                 // no trial is complete, so there is no report
             }
@@ -104,6 +106,17 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                     "interrupted after " + trials.progress() + (files.isAsked() ? ": no report was written" : ""));
             return ExitCode.INTERRUPTED;
         }
+    }
+
+    /** An interrupted study never passes, because a missing trial might have failed. */
+    private static Document inconclusive(Document report) {
+        return new Document(
+                report.title(),
+                Status.INCONCLUSIVE,
+                report.summary() + "; interrupted before the end",
+                report.sections(),
+                report.data(),
+                report.next());
     }
 
     /** The command that repeats the study, for readers of its report. */

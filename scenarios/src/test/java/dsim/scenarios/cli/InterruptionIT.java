@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Tag("proof")
 class InterruptionIT {
@@ -60,6 +62,24 @@ class InterruptionIT {
 
             String report = out.lines().map(String::strip).collect(Collectors.joining(" "));
             assertTrue(report.contains("; interrupted before the end"), report);
+            assertEquals(ExitCode.INTERRUPTED, process.waitFor());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void leavesAStudyWithoutAVerdict() throws IOException, InterruptedException {
+        Process process =
+                Program.process(directory, "measure", "distribution", "--sizes", "10", "--runs", "1000", "--json");
+        try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
+                BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            assertTrue(err.lines().anyMatch(line -> line.matches("dsim: \\d+ of 1001 trials.*")));
+
+            Program.signal(process, "INT");
+
+            JsonNode report = JsonMapper.shared().readTree(out.lines().collect(Collectors.joining("\n")));
+            assertEquals("inconclusive", report.get("verdict").asString());
             assertEquals(ExitCode.INTERRUPTED, process.waitFor());
         } finally {
             process.destroyForcibly();
