@@ -202,7 +202,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .metric(DOWNLOADS.metric(
                         "distribution.time",
                         SECONDS,
-                        "time until the last node has the file",
+                        "time until the last finished download; nodes that lack the file do not count",
                         Downloads::distributionTime))
                 .metric(DOWNLOADS.metric(
                         "download.time",
