@@ -7,15 +7,15 @@ import java.time.Duration;
 /** The lab in which a server and a swarm of peers distribute the same file. */
 public final class TorrentLab {
 
-    /** The server needs 4.8 h to send 1 GiB to 20 clients. */
-    private static final Duration TIME_PER_GIBIBYTE = Duration.ofHours(8);
+    /** The server needs 4.8 h to send 1 GiB to 20 clients, so a run gets 8 h for each GiB. */
+    private static final Places SIZE = new Places.Size(Duration.ofHours(2), Duration.ofHours(8));
 
     public static final Lab LAB = Lab.named("torrent", "file distribution")
             .scenario("torrent-server-against-peers")
             .topic("bittorrent")
             .metric("distribution.time")
             .server("serve", "tracker")
-            .input("--size", "4MiB", "the size of the file", new Places.Size(TIME_PER_GIBIBYTE))
+            .input("--size", "4MiB", "the size of the file", SIZE)
             .input("--nodes", "peer=5", "the number of peers; client=5 sets the clients")
             .input("--piece", "512KiB", "the size of a piece")
             .input("--slots", "2", "how many peers a peer serves at once")

@@ -109,7 +109,7 @@ public final class RunLength {
         return Edit.ofDsim("stop.at=" + FaultPlan.text(time));
     }
 
-    private static Duration endOfFaults(List<Edit> edits) {
+    static Duration endOfFaults(List<Edit> edits) {
         return faults(edits).stream().map(FaultPlan::end).reduce(Duration.ZERO, Comparators::max);
     }
 }

@@ -1,55 +1,63 @@
 package dsim.scenarios.request;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Input.Places;
 import dsim.algorithms.lab.Lab;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets the time limit of a lab grow with its {@linkplain Places.Size size}. The limit never shrinks. */
+/** Lets the time limit of a lab follow its {@linkplain Places.Size size}, but never fall below the usual limit. */
 final class SizeLimit {
-
-    private static final double GIBIBYTE = 1 << 30;
 
     private SizeLimit() {}
 
-    /** The edit that raises the limit; empty if the limit suffices, or if the user has set the end. */
-    static Optional<Edit> longer(Request request) {
+    /** The edit that fits the limit to a new size; empty if the limit fits, or if the user has set the end. */
+    static Optional<Edit> of(Request request) {
         if (request.edits().isEmpty() || RunLength.isSetByUser(request.allEdits())) {
             return Optional.empty();
         }
         for (Input input : request.lab().map(Lab::inputs).orElse(ImmutableList.of())) {
             if (input.places() instanceof Places.Size size) {
-                String suffix = ".params." + input.option().substring("--".length());
-                return request.edits().stream()
-                        .filter(edit -> edit.path().endsWith(suffix))
-                        .reduce((earlier, later) -> later)
-                        .flatMap(edit -> longer(request.tree(), size, edit.text()));
+                try {
+                    return neededTime(request.edits(), input, size)
+                            .flatMap(needed -> fitted(request, input, size, needed));
+                } catch (IllegalArgumentException e) {
+                    return Optional.empty(); // compiling the scenario reports the invalid value
+                }
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<Edit> longer(Tree.Mapping scenario, Places.Size size, String bytes) {
+    /** The time for the last size that some edits set. */
+    private static Optional<Duration> neededTime(List<Edit> edits, Input input, Places.Size size) {
+        String suffix = ".params." + input.option().substring("--".length());
+        return Streams.findLast(edits.stream().filter(edit -> edit.path().endsWith(suffix)))
+                .map(edit -> size.timeFor(ValueTypes.SIZE.parse(edit.text())));
+    }
 
+    /** A saved run keeps the time that it has got for its faults, but not the time for its earlier size. */
+    private static Optional<Edit> fitted(Request request, Input input, Places.Size size, Duration needed) {
         List<String> ends = Splitter.on("..")
                 .trimResults()
-                .splitToList(scenario.text("stop", "done-between").orElse(""));
-        try {
-            long hours = (long) Math.ceil(ValueTypes.SIZE.parse(bytes)
-                    / GIBIBYTE
-                    * size.limitPerGibibyte().toHours());
-            return ends.size() == 2 && Duration.ofHours(hours).compareTo(ValueTypes.DURATION.parse(ends.get(1))) > 0
-                    ? Optional.of(Edit.ofDsim("stop.done-between=" + ends.get(0) + ".." + hours + "h"))
-                    : Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // compiling the scenario reports the invalid value
+                .splitToList(request.tree().text("stop", "done-between").orElse(""));
+        if (ends.size() != 2) {
+            return Optional.empty();
         }
+        List<Edit> earlier = request.source().edits();
+        Duration forFaults = RunLength.endOfFaults(earlier);
+        Duration present = ValueTypes.DURATION.parse(ends.get(1)).minus(forFaults);
+        boolean isOfEarlierSize = neededTime(earlier, input, size).equals(Optional.of(present));
+        Duration limit = Comparators.max(needed, isOfEarlierSize ? size.usualLimit() : present);
+        return Optional.of(
+                        Edit.ofDsim("stop.done-between=" + ends.get(0) + ".." + FaultPlan.text(limit.plus(forFaults))))
+                .filter(any -> !limit.equals(present));
     }
 }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +101,26 @@ class OwnNumbersTest {
 
         assertEquals("fail", report.get("verdict").asString());
         assertEquals(hasMessages, !report.required("story").isEmpty());
+    }
+
+    /** The limit is 8 h for each GiB, rounded up, and at least 2 h. An added fault adds its own time. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --size 1GiB                  | --size 4MiB                | 7200
+        --size 1GiB                  | --size 512MiB              | 14400
+        --size 4MiB                  | --size 1GiB                | 28800
+        --size 1GiB --crash peer1@2s | --size 4MiB                | 7202
+        --crash peer1@2s             | --size 1GiB                | 28802
+        --size 1GiB                  | --size 4MiB --crash peer1@2s | 7202
+        --size 1GiB --set stop.done-between=300s..8h | --size 4MiB | 28800
+        """)
+    void aSavedRunGetsTheTimeLimitOfItsNewSize(String saved, String change, long seconds) {
+        report("run torrent --nodes peer=2 --nodes client=1 --until 3s --out saved " + saved);
+
+        String limit =
+                report("run saved " + change).at("/overrides/stop.done-between").asString();
+
+        assertEquals(Duration.ofSeconds(seconds), ValueTypes.DURATION.parse(limit.replaceFirst(".*\\.\\.", "")));
     }
 
     /** The server needs 24 × 13.4 s = 322 s. */
