@@ -103,6 +103,15 @@ class OwnNumbersTest {
         assertEquals(hasMessages, !report.required("story").isEmpty());
     }
 
+    /** A client starts anew after its restart at 7 s, and the server needs 6.7 s for the only piece. */
+    @Test
+    void blocksFromBeforeACrashDoNotCountTwice() {
+        JsonNode report =
+                report("run torrent --nodes client=1 --nodes peer=1 --piece 8MiB --size 8MiB --crash client1@6s+1s");
+
+        assertEquals(7 + 6.7 + 0.3, report.at("/metrics/distribution.time").asDouble(), 0.3);
+    }
+
     /** The limit is 8 h for each GiB, rounded up, and at least 2 h. An added fault adds its own time. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -11,6 +11,7 @@ import dsim.algorithm.Param;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
 import dsim.algorithms.torrent.protocol.StorageMessage.BlockRead;
+import dsim.algorithms.torrent.protocol.StorageMessage.Open;
 import dsim.algorithms.torrent.protocol.StorageMessage.PieceStored;
 import dsim.algorithms.torrent.protocol.StorageMessage.ReadBlock;
 import dsim.algorithms.torrent.protocol.StorageMessage.WriteBlock;
@@ -83,6 +84,10 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
         boolean isServer = context.self().equals(config.server());
         context.emit(isServer ? new Joined(torrent.pieces(), 0, false) : new Joined(0, torrent.pieces(), true));
         if (!isServer) {
+            if (blockLength < torrent.pieceLength()) {
+                // A restarted client begins anew, so its storage must forget the blocks of an incomplete piece.
+                context.send(Storage.ADDRESS, new Open());
+            }
             fillPipeline();
         }
     }
