@@ -98,7 +98,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                     files.write(report.withNext(Iterables.concat(List.of(again()), report.next())));
                     return ExitCode.of(report.status());
                 }
-                files.print(console, report.status() == Status.PASS ? inconclusive(report) : report);
+                files.print(console, report.status() == Status.FAIL ? report : inconclusive(report));
             } catch (CancellationException e) {
                 // no trial is complete, so there is no report
             }
@@ -108,12 +108,12 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         }
     }
 
-    /** An interrupted study never passes, because a missing trial might have failed. */
+    /** An interrupted study is inconclusive, because a missing trial might have changed its answer. */
     private static Document inconclusive(Document report) {
         return new Document(
                 report.title(),
                 Status.INCONCLUSIVE,
-                report.summary() + "; interrupted before the end",
+                (report.summary().isEmpty() ? "" : report.summary() + "; ") + "interrupted before the end",
                 report.sections(),
                 report.data(),
                 report.next());

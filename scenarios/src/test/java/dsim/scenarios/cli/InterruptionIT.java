@@ -87,6 +87,24 @@ class InterruptionIT {
     }
 
     @Test
+    void marksAStudyThatJudgesNothingAsInconclusive() throws IOException, InterruptedException {
+        Process process =
+                Program.process(directory, "measure", "alpha", "--sizes", "100", "--seeds", "1..100", "--json");
+        try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
+                BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            assertTrue(err.lines().anyMatch(line -> line.matches("dsim: [1-9]\\d* of \\d+ trials.*")));
+
+            Program.signal(process, "INT");
+
+            JsonNode report = JsonMapper.shared().readTree(out.lines().collect(Collectors.joining("\n")));
+            assertEquals("inconclusive", report.path("verdict").asString());
+            assertEquals(ExitCode.INTERRUPTED, process.waitFor());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
     void letsAnExplorationSayWhichBoundIsComplete() throws IOException, InterruptedException {
         Process process = Program.process(directory, "explore", "raft-leader-crash");
         try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
