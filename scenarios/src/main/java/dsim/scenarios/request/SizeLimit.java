@@ -18,9 +18,11 @@ final class SizeLimit {
 
     private SizeLimit() {}
 
-    /** The edit that fits the limit to a new size; empty if the limit fits, or if the user has set the end. */
+    /** The edit that fits the limit to a new size; empty if the limit fits, or comes from the user's option or file. */
     static Optional<Edit> of(Request request) {
-        if (request.edits().isEmpty() || RunLength.isSetByUser(request.allEdits())) {
+        if (request.edits().isEmpty()
+                || RunLength.isSetByUser(request.allEdits())
+                || !request.source().setAside().isShipped()) {
             return Optional.empty();
         }
         for (Input input : request.lab().map(Lab::inputs).orElse(ImmutableList.of())) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,21 @@ class OwnNumbersTest {
                 report("run saved " + change).at("/overrides/stop.done-between").asString();
 
         assertEquals(Duration.ofSeconds(seconds), ValueTypes.DURATION.parse(limit.replaceFirst(".*\\.\\.", "")));
+    }
+
+    @Test
+    void aSavedRunOfACopyOfTheLabKeepsItsOwnTimeLimit() throws IOException {
+        String lab = Shell.in(directory)
+                .run("export", "torrent", "--format", "scenario")
+                .out();
+        Files.writeString(
+                directory.resolve("own.yaml"),
+                "scenario: torrent-server-against-peers\n" + lab.replace("300s..2h", "1s..2s"));
+        report("run own.yaml --nodes peer=2 --nodes client=1 --out saved");
+
+        assertEquals(
+                2_000_000_000L,
+                report("run saved --size 4MiB").required("virtualNanos").asLong());
     }
 
     /** The server needs 24 × 13.4 s = 322 s. */
