@@ -165,7 +165,6 @@ public final class BitTorrent implements AlgorithmProvider {
                 .assumes("the server does not crash: clients do not connect again")
                 .appearances(run -> TransferAppearances.ofServer(run.nodes()))
                 .with(transfer -> measured(transfer, "clients", FileTransfer.Config.class, Distribution::ofServer))
-                .revision(4, "pieces of 1 MiB or more travel in blocks, instead of being dropped")
                 .report("throughput", ThroughputTable::new)
                 .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))
                 .build();

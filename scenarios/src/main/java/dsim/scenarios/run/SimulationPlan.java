@@ -25,7 +25,7 @@ final class SimulationPlan {
         Simulation.Builder plan = Simulation.with(scenario.seed())
                 .network(table.network()::build)
                 .faults(scenario.faults())
-                .limits(Limits.DEFAULT.withEvents(scenario.stop().maxEvents()))
+                .limits(limits(scenario))
                 .ties(scenario.ties())
                 .tcp(scenario.network().tcp())
                 .encoding(scenario.network().bytes());
@@ -39,6 +39,15 @@ final class SimulationPlan {
             action.nodes().forEach(node -> plan.action(action.at(), node, action.message()));
         }
         return plan;
+    }
+
+    /** As in a live run, a transport may allow larger messages than usual. */
+    private static Limits limits(Scenario scenario) {
+        Limits usual = Limits.DEFAULT;
+        int frameBytes = scenario.groups().stream()
+                .mapToInt(group -> group.program().transport().frameLimit())
+                .reduce(usual.frameBytes(), Math::max);
+        return new Limits(scenario.stop().maxEvents(), usual.eventsPerInstant(), usual.pending(), frameBytes);
     }
 
     private static <M, T> void addNodes(

@@ -116,10 +116,10 @@ class RecordsAfterUpgradeTest {
 
     /** In this record of 0.16.0, the simulator has dropped the server's pieces of 1 MiB. */
     @Test
-    void aRecordWithDroppedPiecesReplaysIdentically() throws IOException, BrokenRecordException {
+    void aRecordWithDroppedPiecesNamesItsCorrection() throws IOException, BrokenRecordException {
         StoredRecord stored = copy(Path.of("../corrected-records/large-piece"));
 
-        Shell.in(directory).run("replay", "saved").assertSays(ExitCode.OK, "identical");
+        Shell.in(directory).run("replay", "saved", "--json").assertSays(ExitCode.DIVERGED, "revision 41");
         run(stored).assertSays(ExitCode.DIVERGED, "corrected since");
     }
 

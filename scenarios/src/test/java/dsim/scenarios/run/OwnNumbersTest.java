@@ -77,8 +77,8 @@ class OwnNumbersTest {
     }
 
     /**
-     * A simulated message holds at most 1 MiB, including a header of 13 bytes. The server sends two copies at 10 Mbit/s,
-     * and the last message needs at most 0.5 s more to pass the client's link.
+     * The usual limit of a message is 1 MiB, and a piece has a header of 13 bytes. The server sends two copies at 10
+     * Mbit/s. Then at most one piece has to pass the client's link of 20 Mbit/s, and the latencies add less than 0.2 s.
      */
     @ParameterizedTest
     @CsvSource({"1048563, 3145728", "1048564, 3145728", "1048576, 1048576", "1500000, 4000001", "16777216, 16777217"})
@@ -87,10 +87,8 @@ class OwnNumbersTest {
                 report("run torrent --nodes client=2 --nodes peer=1 --piece " + piece + "B --size " + size + "B");
 
         assertEquals("pass", report.get("verdict").asString());
-        assertEquals(
-                2 * 8 * size / 1e7 + 0.3,
-                report.at("/metrics/distribution.time").asDouble(),
-                0.3);
+        double afterSending = report.at("/metrics/distribution.time").asDouble() - 2 * 8 * size / 1e7;
+        assertTrue(0 < afterSending && afterSending < 8 * piece / 2e7 + 0.2, afterSending + " s");
     }
 
     /** Both runs are too long to keep their messages. Only a missed deadline is worth a repetition that finds them. */
@@ -103,15 +101,6 @@ class OwnNumbersTest {
 
         assertEquals("fail", report.get("verdict").asString());
         assertEquals(hasMessages, !report.required("story").isEmpty());
-    }
-
-    /** A client starts anew after its restart at 7 s, and the server needs 6.7 s for the only piece. */
-    @Test
-    void blocksFromBeforeACrashDoNotCountTwice() {
-        JsonNode report =
-                report("run torrent --nodes client=1 --nodes peer=1 --piece 8MiB --size 8MiB --crash client1@6s+1s");
-
-        assertEquals(7 + 6.7 + 0.3, report.at("/metrics/distribution.time").asDouble(), 0.3);
     }
 
     /** The limit is 8 h for each GiB, rounded up, and at least 2 h. An added fault adds its own time. */

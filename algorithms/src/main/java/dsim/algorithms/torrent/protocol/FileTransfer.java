@@ -5,13 +5,11 @@ import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Storage;
-import dsim.algorithm.Corrects;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
 import dsim.algorithms.torrent.protocol.StorageMessage.BlockRead;
-import dsim.algorithms.torrent.protocol.StorageMessage.Open;
 import dsim.algorithms.torrent.protocol.StorageMessage.PieceStored;
 import dsim.algorithms.torrent.protocol.StorageMessage.ReadBlock;
 import dsim.algorithms.torrent.protocol.StorageMessage.WriteBlock;
@@ -42,41 +40,26 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
                     shared = true)
             Address server,
 
-            @Param(
-                    value = "pieces, or blocks of large pieces, that a client requests ahead",
-                    byDefault = "2",
-                    min = "1",
-                    max = "1000")
-            int pipeline,
-
-            @Corrects(revision = 4) boolean splitsLargePieces) {}
+            @Param(value = "pieces that a client requests ahead", byDefault = "2", min = "1", max = "1000")
+            int pipeline) {}
 
     private static final Duration CALL_AGAIN_AFTER = Duration.ofSeconds(2);
-
-    /** The simulator drops a message of more than 1 MiB, and the header of a piece takes 13 bytes. */
-    private static final int WHOLE_PIECE_MAX = (1 << 20) - 13;
 
     private final Config config;
     private final Torrent torrent;
     private final Context<TorrentMessage, Timer> context;
 
-    /** The number of bytes that a client requests at once. A block is a whole piece if that fits into a message. */
-    private final int blockLength;
-
     /** The clients for which the storage reads a block, in the order of its answers. */
     private final Queue<Address> waiting = new ArrayDeque<>();
 
-    private long requestedBytes;
-    private long receivedBytes;
+    private int requested;
+    private int received;
     private int stored;
 
     public FileTransfer(GroupContext<Config> group, Context<TorrentMessage, Timer> context) {
         this.config = group.config();
         this.torrent = config.content().torrent();
         this.context = context;
-        this.blockLength = config.splitsLargePieces() && torrent.lengthOf(0) > WHOLE_PIECE_MAX
-                ? PeerConfig.LONGEST_BLOCK
-                : torrent.pieceLength();
     }
 
     @Override
@@ -84,18 +67,14 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
         boolean isServer = context.self().equals(config.server());
         context.emit(isServer ? new Joined(torrent.pieces(), 0, false) : new Joined(0, torrent.pieces(), true));
         if (!isServer) {
-            if (blockLength < torrent.pieceLength()) {
-                // A restarted client begins anew, so its storage must forget the blocks of an incomplete piece.
-                context.send(Storage.ADDRESS, new Open());
-            }
             fillPipeline();
         }
     }
 
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
-        if (context.processBase() > 0 && peer.equals(config.server()) && receivedBytes < requestedBytes) {
-            requestedBytes = receivedBytes;
+        if (context.processBase() > 0 && peer.equals(config.server()) && received < requested) {
+            requested = received;
             context.setTimer(Timer.CALL_AGAIN, CALL_AGAIN_AFTER);
         }
     }
@@ -112,37 +91,28 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
     }
 
     private void requestNext() {
-        if (requestedBytes < torrent.length()) {
-            int piece = (int) (requestedBytes / torrent.pieceLength());
-            int begin = (int) (requestedBytes % torrent.pieceLength());
-            context.send(config.server(), new Request(piece, begin, lengthOfBlock(piece, begin)));
-            requestedBytes += lengthOfBlock(piece, begin);
+        if (requested < torrent.pieces()) {
+            context.send(config.server(), new Request(requested, 0, torrent.lengthOf(requested)));
+            requested++;
         }
     }
 
-    private int lengthOfBlock(int piece, int begin) {
-        return Math.min(blockLength, torrent.lengthOf(piece) - begin);
-    }
-
     /** On real sockets, a message may name any range of bytes. */
-    private boolean isBlock(int piece, int begin, int length) {
-        return piece < torrent.pieces()
-                && length > 0
-                && begin % blockLength == 0
-                && length == lengthOfBlock(piece, begin);
+    private boolean isWholePiece(int piece, int begin, int length) {
+        return piece < torrent.pieces() && begin == 0 && length == torrent.lengthOf(piece);
     }
 
     @Override
     public void onMessage(Address from, TorrentMessage message) {
-        if (message instanceof Request request && isBlock(request.piece(), request.begin(), request.length())) {
+        if (message instanceof Request request && isWholePiece(request.piece(), request.begin(), request.length())) {
             waiting.add(from);
             context.send(Storage.ADDRESS, new ReadBlock(request.piece(), request.begin(), request.length()));
         } else if (message instanceof BlockRead read) {
             context.send(waiting.remove(), new Piece(read.piece(), read.begin(), read.block()));
         } else if (message instanceof Piece piece
-                && isBlock(piece.piece(), piece.begin(), piece.block().length())) {
+                && isWholePiece(piece.piece(), piece.begin(), piece.block().length())) {
             context.send(Storage.ADDRESS, new WriteBlock(piece.piece(), piece.begin(), piece.block()));
-            receivedBytes += piece.block().length();
+            received++;
             requestNext();
         } else if (message instanceof PieceStored piece) {
             context.emit(new PieceCompleted(piece.piece()));
