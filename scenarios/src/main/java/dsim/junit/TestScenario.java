@@ -17,7 +17,7 @@ import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.PlanAlone;
 import dsim.scenarios.yaml.ResourceLoader;
@@ -80,14 +80,11 @@ record TestScenario(
     /** Judges a seed. The result is empty if the thread is interrupted. */
     Optional<Judgement> judge(Seed seed) {
         TraceSink interruption = event -> stopIfInterrupted();
-        FinishedRun drawn = ScenarioRun.with(withSeed(seed, interruption), interruption)
+        FinishedRun drawn = new SimulatedRun(withSeed(seed, interruption), interruption)
                 .plannedFaults(plannedFaults())
                 .explain();
         return Judgement.of(
-                scenario.withSeed(seed),
-                drawn,
-                plan,
-                alone -> ScenarioRun.with(alone, interruption).evaluate());
+                scenario.withSeed(seed), drawn, plan, alone -> new SimulatedRun(alone, interruption).evaluate());
     }
 
     /** This scenario without its random faults. */

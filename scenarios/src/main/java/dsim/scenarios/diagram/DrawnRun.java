@@ -7,7 +7,7 @@ import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunTimeline;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
         RunTimeline timeline = new RunTimeline();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
-        FinishedRun run = ScenarioRun.with(
+        FinishedRun run = new SimulatedRun(
                         scenario,
                         ImmutableList.<TraceSink>builder()
                                 .add(timeline, recorder)

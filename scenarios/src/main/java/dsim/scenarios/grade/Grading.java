@@ -21,7 +21,7 @@ import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunStoppedException;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.trial.Journal;
 import dsim.scenarios.trial.Judgement;
 import dsim.scenarios.trial.PlanAlone;
@@ -286,7 +286,7 @@ public final class Grading {
     /** Makes one run within the limit of processor time. */
     private FinishedRun evaluate(Scenario scenario, int planned, Incidents incidents, TraceSink... listeners) {
         TimeLimit limit = new TimeLimit(plan.runLimit());
-        FinishedRun run = ScenarioRun.with(
+        FinishedRun run = new SimulatedRun(
                         scenario,
                         Stream.concat(Stream.of(events, incidents, limit), Stream.of(listeners))
                                 .toArray(TraceSink[]::new))

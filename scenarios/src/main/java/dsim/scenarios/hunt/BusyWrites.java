@@ -14,7 +14,7 @@ import dsim.scenarios.program.watch.ProgramAlgorithm;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.List;
@@ -72,7 +72,7 @@ final class BusyWrites implements StepListener {
     public void onStep(Address node, boolean hasDeadline) {
         if (events >= nextComparison) {
             nextComparison = GROWTH * events;
-            reason = ScenarioRun.with(withWholeWrites(scenario), interruption, EventBudget.of(events / FACTOR))
+            reason = new SimulatedRun(withWholeWrites(scenario), interruption, EventBudget.of(events / FACTOR))
                     .evaluate()
                     .unlessInterrupted()
                     .map(this::comparedWith);

@@ -15,6 +15,7 @@ import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
 import java.util.HashSet;
@@ -87,9 +88,7 @@ final class Candidates {
         }
         runs++;
         Optional<Failing> same = tried(
-                        candidate,
-                        scenario -> ScenarioRun.with(scenario, events, cause.budget())
-                                .explain())
+                        candidate, scenario -> new SimulatedRun(scenario, events, cause.budget()).explain())
                 .flatMap(result -> wanted.movedTo(position)
                         .in(result)
                         .map(failure -> new Failing(

@@ -11,7 +11,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.watch.Prints;
 import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.trace.TraceSink;
@@ -107,10 +107,7 @@ final class Cause {
 
     boolean isKeptBy(ScenarioDraft candidate) {
         return !isKnown
-                || failedWhenCalm(
-                                candidate,
-                                setting,
-                                calm -> ScenarioRun.with(calm, events, budget()).evaluate())
+                || failedWhenCalm(candidate, setting, calm -> new SimulatedRun(calm, events, budget()).evaluate())
                         .filter(failedAnyway::containsAll)
                         .isPresent();
     }
@@ -121,7 +118,7 @@ final class Cause {
     }
 
     private FinishedRun runUnlimited(Scenario calm) {
-        FinishedRun run = ScenarioRun.with(calm, events).evaluate();
+        FinishedRun run = new SimulatedRun(calm, events).evaluate();
         usualEvents = Math.max(usualEvents, run.result().events());
         return run;
     }

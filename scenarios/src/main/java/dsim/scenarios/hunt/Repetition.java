@@ -7,6 +7,7 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class Repetition {
             }
             Scenario scenario = search.scenarioOf(sample);
             Optional<RunResult> again =
-                    ScenarioRun.with(scenario, events).evaluate().unlessInterrupted();
+                    new SimulatedRun(scenario, events).evaluate().unlessInterrupted();
             if (again.isEmpty()) {
                 return Optional.empty();
             } else if (!search.isRepeatedBy(again.get())) {

@@ -14,7 +14,7 @@ import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.trail.Disturbance;
 import dsim.scenarios.trail.Disturbance.Noise;
 import dsim.trace.TraceSink;
@@ -122,7 +122,7 @@ final class Reruns {
      */
     private static Optional<RunResult> completed(Scenario scenario, List<TraceSink> sinks) {
         try {
-            return ScenarioRun.with(scenario, sinks.toArray(TraceSink[]::new))
+            return new SimulatedRun(scenario, sinks.toArray(TraceSink[]::new))
                     .judge()
                     .unlessInterrupted();
         } catch (RuntimeException e) {

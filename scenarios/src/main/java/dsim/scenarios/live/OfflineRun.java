@@ -6,7 +6,7 @@ import dsim.algorithm.MessageFile;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.time.Duration;
@@ -35,8 +35,7 @@ public final class OfflineRun {
                 .map(arrival -> new PlannedAction(
                         Duration.between(file.origin(), arrival.at()), arrival.message(), ImmutableList.of(node)))
                 .collect(ImmutableList.toImmutableList());
-        FinishedRun run =
-                ScenarioRun.with(scenario.withWorkload(messages), sinks).explain();
+        FinishedRun run = new SimulatedRun(scenario.withWorkload(messages), sinks).explain();
         return run.with(UntestedChecks.excuseAll(run.result()));
     }
 }

@@ -4,7 +4,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
 import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
@@ -38,6 +38,6 @@ public interface RepeatableRun {
 
     /** Executes the run. Throws a {@code UsageException} if its record is invalid. */
     default Execution execute(TraceSink... sinks) {
-        return new Execution(ScenarioRun.with(scenario(), sinks).explain(), Optional.empty());
+        return new Execution(new SimulatedRun(scenario(), sinks).explain(), Optional.empty());
     }
 }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceSink;
 import java.io.Serializable;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public interface RunExecutor extends AutoCloseable {
 
         @Override
         default Optional<R> run(Scenario scenario, TraceSink events) {
-            return ScenarioRun.with(scenario, events)
+            return new SimulatedRun(scenario, events)
                     .evaluate()
                     .unlessInterrupted()
                     .map(this);

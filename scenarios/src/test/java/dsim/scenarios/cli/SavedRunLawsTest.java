@@ -13,6 +13,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.testkit.Shell;
 import dsim.trace.TraceEvent;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ class SavedRunLawsTest {
                 .orThrow();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
         List<Long> sendings = new ArrayList<>();
-        SpaceTime page = recorder.diagram(ScenarioRun.with(scenario, recorder, event -> {
+        SpaceTime page = recorder.diagram(new SimulatedRun(scenario, recorder, event -> {
                     if (event.kind() == TraceEvent.Kind.SEND) {
                         sendings.add(event.timeNanos());
                     }

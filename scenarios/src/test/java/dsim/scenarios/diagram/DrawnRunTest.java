@@ -12,7 +12,7 @@ import dsim.document.SpaceTime;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.trail.Trail;
 import dsim.trace.Routine;
 import dsim.trace.TraceEvent;
@@ -106,8 +106,7 @@ class DrawnRunTest {
             recorder.on(new TraceEvent().set(Kind.DROP, 0, sender, nobody, "ping", id, 0, "no-such-node"));
         }
 
-        SpaceTime diagram =
-                recorder.diagram(ScenarioRun.with(scenario, recorder).explain());
+        SpaceTime diagram = recorder.diagram(new SimulatedRun(scenario, recorder).explain());
 
         assertEquals(List.of("p1", "p2"), diagram.nodes());
         assertTrue(diagram.caption().contains("7 messages"));

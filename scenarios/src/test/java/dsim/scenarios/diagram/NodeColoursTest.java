@@ -7,7 +7,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,8 +26,7 @@ class NodeColoursTest {
                 .read(name + ".yaml", registry.scenarios(), Overrides.none())
                 .orThrow();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
-        return new SpaceTimeSection(
-                        recorder, ScenarioRun.with(scenario, recorder).explain())
+        return new SpaceTimeSection(recorder, new SimulatedRun(scenario, recorder).explain())
                 .scene().looks.steps.stream()
                         .flatMap(List::stream)
                         .map(NodeStyles.Step::look)

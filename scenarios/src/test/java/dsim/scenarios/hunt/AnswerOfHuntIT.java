@@ -8,7 +8,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -133,7 +133,7 @@ class AnswerOfHuntIT {
                 .valid()
                 .orThrow();
 
-        FinishedRun run = ScenarioRun.with(scenario, EventBudget.farAbove(100)).evaluate();
+        FinishedRun run = new SimulatedRun(scenario, EventBudget.farAbove(100)).evaluate();
 
         RunResult result = run.result();
         assertEquals(Optional.empty(), run.unlessInterrupted());

@@ -79,7 +79,7 @@ class SimulatedRunTest {
             """.formatted(stop));
         StartCounter counter = new StartCounter();
 
-        FinishedRun run = ScenarioRun.with(scenario, counter).explain();
+        FinishedRun run = new SimulatedRun(scenario, counter).explain();
 
         assertEquals(Status.FAIL, run.result().outcome());
         assertEquals(isRepeated ? 2 : 1, counter.runs);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.testkit.Shell;
 import dsim.trace.MessageTypes;
 import java.nio.file.Path;
@@ -38,10 +39,12 @@ class TrailTest {
 
     /** The events of a scenario's trail, each as its kind, its node and the type of its subject. */
     private static List<String> trailOf(String scenario) {
-        return ScenarioRun.with(Scenario.parse(scenario)).explain().trail().stream()
-                .flatMap(row -> row.events().stream())
-                .map(event -> event.kind() + " " + event.node().host() + " " + MessageTypes.nameOf(event.subject()))
-                .toList();
+        return new SimulatedRun(Scenario.parse(scenario))
+                .explain().trail().stream()
+                        .flatMap(row -> row.events().stream())
+                        .map(event ->
+                                event.kind() + " " + event.node().host() + " " + MessageTypes.nameOf(event.subject()))
+                        .toList();
     }
 
     @Test
@@ -150,9 +153,8 @@ class TrailTest {
     }
 
     private static List<String> wordsOf(String scenario) {
-        return ScenarioRun.with(Scenario.parse(scenario)).explain().trail().stream()
-                .map(Trail.Row::words)
-                .toList();
+        return new SimulatedRun(Scenario.parse(scenario))
+                .explain().trail().stream().map(Trail.Row::words).toList();
     }
 
     @Test

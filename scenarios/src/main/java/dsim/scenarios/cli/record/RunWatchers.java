@@ -78,7 +78,7 @@ public final class RunWatchers implements AutoCloseable {
 
     /** Prepares a simulation of the scenario with all watchers. */
     public SimulatedRun newRun() {
-        SimulatedRun run = ScenarioRun.with(scenario, listeners().toArray(TraceSink[]::new));
+        SimulatedRun run = new SimulatedRun(scenario, listeners().toArray(TraceSink[]::new));
         debugger.ifPresent(run::debugWith);
         return run;
     }
