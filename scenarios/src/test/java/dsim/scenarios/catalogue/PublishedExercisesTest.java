@@ -200,4 +200,16 @@ class PublishedExercisesTest {
         assertEquals(2, said.exitCode());
         assertTrue(said.err().startsWith("dsim: " + input), said.err());
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--clock server=10:54:28 --min-delay 5ms, 2",
+        "--clock server=10:54:28 --set nodes.phone.params.min-delay=5ms, 2",
+        "'--clock 0s,7s --min-delay 5ms', 2",
+        "--clock server=10:54:28 --min-delay 0ms, 0",
+        "--clock phone=7s --min-delay 5ms, 0"
+    })
+    void askForTheLatencyIfNoDelayWouldRefuteTheLeastDelay(String options, int exitCode) {
+        dsim("run cristian " + options).assertSays(exitCode, exitCode == 0 ? "PASS" : "--latency");
+    }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An input of a lab that lies beyond its range is refused or carried out, but never ends in an internal error. */
 class InputRangeLawTest {
@@ -124,5 +125,11 @@ class InputRangeLawTest {
     @MethodSource("labs")
     void holdsInSimulationsLiveRunsAndReplays(Lab lab) {
         tryExtremes(lab, lab.inputs(), true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--nodes=0", "--nodes=-1", "--set nodes.p.count=many"})
+    void theLastNodeOfAGroupWithABadCountIsRefused(String option) {
+        assertEquals(2, dsim("run bully-coordinator-collapses " + option));
     }
 }
