@@ -7,6 +7,7 @@
   const button = (parent, textContent, title, onclick) => make('button', parent, {type: 'button', textContent, title, onclick});
 
   let scenarios, menu, worker, abort, name, outcome = '', at = -1, moment = -1, states = {}, described = '', queue = Promise.resolve();
+  let written; // the report that dsim has written; it may explain more than the simulator in the page can
   let wanted; // the scenario that the reader has chosen last, until it has run
   const steps = []; // each a scenario that was run: its name and base text, the reader's settings, and the resulting text and seed
 
@@ -205,20 +206,30 @@
     if (result.isRandom) button(faults, 'List random faults', 'so that each can be removed', () => edit('chaos', ''));
   }
 
+  /** The nodes of the report that stand before and after the diagram. */
+  function shownReport() {
+    const nodes = [...live.parentNode.childNodes].filter(node => node.tagName !== 'SCRIPT');
+    return [nodes.slice(0, nodes.indexOf(live)), nodes.slice(nodes.indexOf(area) + 1)];
+  }
+
+  /** The same two parts of the report of a run. Without a change, that is the written report. */
+  function reportOf(result) {
+    const isUnchanged = steps[at].text === scenarios[name];
+    if (isUnchanged && name === live.dataset.first) return written;
+    const page = make('template', document.createElement('div'), {innerHTML: result.report}).content;
+    if (command && isUnchanged) reproduction(page).textContent = command.replace(live.dataset.first, name);
+    const nodes = [...page.childNodes], middle = nodes.indexOf(page.querySelector('.spacetime'));
+    return [nodes.slice(0, middle), nodes.slice(middle + 1)];
+  }
+
   /** Replaces the report around the diagram. */
   function show(result, isOther) {
-    const page = make('template', document.createElement('div'), {innerHTML: result.report}).content;
-    if (command && steps[at].text === scenarios[name]) reproduction(page).textContent = command.replace(live.dataset.first, name);
-    const place = page.querySelector('.spacetime'), nodes = [...page.childNodes], middle = nodes.indexOf(place);
-    while (live.previousSibling) live.previousSibling.remove();
-    for (let next = area.nextSibling; next;) {
-      const after = next.nextSibling;
-      if (next.tagName !== 'SCRIPT') next.remove();
-      next = after;
-    }
-    live.before(...nodes.slice(0, middle));
-    area.after(...nodes.slice(middle + 1));
-    document.title = page.querySelector('h1')?.textContent || document.querySelector('h1').textContent;
+    written ??= shownReport();
+    const [before, after] = reportOf(result);
+    shownReport().flat().forEach(node => node.remove());
+    live.before(...before);
+    area.after(...after);
+    document.title = document.querySelector('h1').textContent;
     const differences = !outcome ? diagram.show(result.diagram)
         : isOther ? diagram.show(result.diagram, false) : diagram.change(result.diagram);
     described = '';

@@ -86,6 +86,22 @@ class PlaygroundIT extends WithVisitor {
     }
 
     @Test
+    void aPageKeepsItsWrittenAnswerUntilTheReaderChangesTheRun() throws IOException, InterruptedException {
+        String answer = "[...document.querySelectorAll('.verdict, .answer')].map(each => each.textContent).join()";
+        for (String run : List.of("run gossip --nodes 4", "run bully-leader-crash --partition p1,p2@10s+20s")) {
+            visitor.open(run);
+            String written = visitor.read(answer);
+
+            visitor.open(run + " --live");
+            assertEquals(written, visitor.read(answer));
+
+            visitor.changes(answer, () -> visitor.type("[name=loss]", "20" + Keys.ENTER));
+            visitor.changes(DIGEST, () -> visitor.click("Undo"));
+            assertEquals(written, visitor.read(answer));
+        }
+    }
+
+    @Test
     void aLabIsComparedByItsOwnNumber() throws IOException, InterruptedException {
         visitor.open("run berkeley-lab --live");
 

@@ -1,0 +1,85 @@
+package dsim.scenarios.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.Labs;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.Replay;
+import dsim.scenarios.run.RunRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** A replay has the summary of its run, and every sentence of its run's answer. */
+class OneReportLawTest {
+
+    @TempDir
+    private Path directory;
+
+    /** Asserts that a report contains each sentence of the expected report's answer. */
+    static void assertHasAnswerOf(JsonNode expected, JsonNode actual, String command) {
+        List<JsonNode> sentences = actual.path("answer").valueStream().toList();
+        assertEquals(
+                List.of(),
+                expected.path("answer")
+                        .valueStream()
+                        .filter(each -> !sentences.contains(each))
+                        .toList(),
+                command);
+        assertEquals(expected.required("summary"), actual.get("summary"), command);
+    }
+
+    private void assertLaw(String command) {
+        Commands dsim = new Commands(directory);
+        JsonNode run = dsim.json(command + " saved");
+
+        assertHasAnswerOf(run, dsim.json("replay saved"), command);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run gossip --until 20s --out",
+                "run ring --starter 3 --crash p3@500ms --out",
+                "run bully-leader-crash --partition p1,p2@10s+20s --out",
+                "live run ring --as-planned --with-network --starter p2 --record"
+            })
+    void holdsForCaveats(String command) {
+        assertLaw(command);
+    }
+
+    static Stream<String> changedLabs() {
+        return Labs.ALL.stream()
+                .flatMap(lab -> Stream.of(
+                                "--until 700ms", lab.experiments().get(0).options())
+                        .map(options -> lab.scenario() + " " + options));
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("changedLabs")
+    void holdsInEveryLab(String arguments) {
+        assertLaw("run " + arguments + " --out");
+    }
+
+    @Test
+    void aCutRecordReplaysFromJava() throws IOException, BrokenRecordException {
+        new Commands(directory).json("run bully-leader-crash --until 12s --out saved");
+        RunRecord record = RunRecord.parse(Files.readString(directory.resolve("saved/run.json")));
+
+        Replay replay = Replay.of(record, Scenario.parse(record.plan().definition()), Optional.empty());
+
+        assertEquals(Optional.empty(), replay.difference());
+    }
+}
