@@ -2,13 +2,16 @@ package dsim.algorithms.torrent.metainfo;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Range;
 import dsim.actor.ByteString;
 import dsim.codec.ByteSink;
 import dsim.codec.ByteSource;
 import dsim.codec.MalformedMessageException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,7 +19,7 @@ import java.util.TreeMap;
  * The encoding of BEP 3. An integer is a {@code Long}, a byte string a {@link ByteString}, a list an
  * {@code ImmutableList}, and a dictionary a {@link Dictionary}.
  *
- * <p>Each value has exactly one encoding. Others are refused: clients would compute different info-hashes from them.
+ * <p>Keys are written in sorted order, as BEP 3 demands. They are read in any order, as other clients read them.
  */
 public final class Bencoding {
 
@@ -26,26 +29,41 @@ public final class Bencoding {
     private final ByteSource in;
     private final boolean isStrict;
 
+    /** Where each value of the outermost dictionary lies in the input. */
+    private final Map<String, Range<Integer>> positions = new TreeMap<>();
+
     private Bencoding(ByteSource in, boolean isStrict) {
         this.isStrict = isStrict;
         this.in = in;
     }
 
     /**
-     * Reads a dictionary that fills the whole input.
+     * Reads a dictionary that fills the whole input, apart from white space at the end.
      *
      * @throws MalformedMessageException if the bytes are not the encoding of a dictionary
      */
     public static Dictionary dictionary(ByteString bytes) throws MalformedMessageException {
         ByteSource in = ByteSource.of(bytes.toByteArray());
         Object value = new Bencoding(in, true).value(in.takeByte(), 0);
+        while (in.remaining() > 0 && Character.isWhitespace((char) bytes.at(in.position()))) {
+            in.takeByte();
+        }
         in.end();
         return asDictionary(value);
     }
 
+    /** The original bytes of a key's value. The input must be a {@link #dictionary(ByteString)} with that key. */
+    static byte[] bytesOf(String key, ByteString dictionary) throws MalformedMessageException {
+        byte[] bytes = dictionary.toByteArray();
+        Bencoding reader = new Bencoding(ByteSource.of(bytes), true);
+        reader.value(reader.in.takeByte(), 0);
+        Range<Integer> position = Objects.requireNonNull(reader.positions.get(key), key);
+        return Arrays.copyOfRange(bytes, position.lowerEndpoint(), position.upperEndpoint());
+    }
+
     /**
-     * Reads a dictionary on which no hash depends: keys in any order, numbers with leading zeros, and anything after
-     * its end.
+     * Reads a dictionary on which no hash depends: repeated keys, numbers with leading zeros, and anything after its
+     * end.
      */
     public static Dictionary looseDictionary(ByteString bytes) throws MalformedMessageException {
         ByteSource in = ByteSource.of(bytes.toByteArray());
@@ -83,10 +101,14 @@ public final class Bencoding {
         SortedMap<String, Object> entries = new TreeMap<>();
         for (byte first = in.takeByte(); first != 'e'; first = in.takeByte()) {
             String key = new String(string(first).toByteArray(), StandardCharsets.ISO_8859_1);
-            if (isStrict && !entries.isEmpty() && key.compareTo(entries.lastKey()) <= 0) {
-                throw new MalformedMessageException("a key out of order before byte " + in.position());
+            if (isStrict && entries.containsKey(key)) {
+                throw new MalformedMessageException("a repeated key before byte " + in.position());
             }
+            int from = in.position();
             entries.putIfAbsent(key, value(in.takeByte(), depth + 1));
+            if (depth == 0) {
+                positions.put(key, Range.closedOpen(from, in.position()));
+            }
         }
         return new Dictionary(ImmutableSortedMap.copyOf(entries));
     }

@@ -115,7 +115,7 @@ public record Metainfo(
             String name = info.text(NAME);
             ImmutableList<FileEntry> files =
                     info.has(FILES) ? files(name, info.list(FILES)) : ImmutableList.of(file(name, info));
-            byte[] infoBytes = Bencoding.encode(info).toByteArray();
+            byte[] infoBytes = Bencoding.bytesOf(INFO, file);
             Torrent torrent = new Torrent(
                     Sha1.of(infoBytes, infoBytes.length),
                     files.stream().mapToLong(FileEntry::length).reduce(0, LongMath::saturatedAdd),

@@ -49,9 +49,9 @@ class BencodingTest {
                 "d99:a0:e",
                 "d2147483647:a0:e",
                 "d9999999999:a0:e",
-                "d1:b0:1:a0:e",
+                "d1:b0:1:a0:1:b0:e",
                 "d1:a0:1:a0:e",
-                "d2:a\u00800:2:a\u007f0:e",
+                "de\nde",
                 "di1e0:e",
                 "x"
             })

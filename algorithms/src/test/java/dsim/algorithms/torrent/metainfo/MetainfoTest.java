@@ -100,4 +100,16 @@ class MetainfoTest {
         assertEquals("[n/x]", metainfo.files().toString());
         assertEquals(List.of("symbolic links"), metainfo.ignored());
     }
+
+    /** BEP 3 demands the hash of the bytes as they are in the file. The expected hash comes from sha1sum. */
+    @ParameterizedTest
+    @ValueSource(strings = {"d4:info%se", "d4:info%se\n", "d4:info%s7:comment0:e\r\n", "d1:xd4:infodee4:info%se"})
+    void hashesUnsortedKeysAsTheyWereWritten(String file) {
+        String info = "d4:name1:a6:lengthi20e12:piece lengthi16384e6:pieces20:01234567890123456789e";
+
+        Metainfo read = Metainfo.parse(ByteString.ofHex(hex(file.replace("%s", info))));
+
+        assertEquals(
+                new Torrent(ByteString.ofHex("131a1e8ea5eb6233b9277f217eaaf0d57b263b47"), 20, 16384), read.torrent());
+    }
 }

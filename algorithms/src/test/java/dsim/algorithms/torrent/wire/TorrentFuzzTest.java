@@ -34,14 +34,14 @@ class TorrentFuzzTest {
     }
 
     @FuzzTest(maxDuration = "5m")
-    void readsOrRefusesAnyBencoding(byte[] bytes) {
+    void readsOrRefusesAnyBencoding(byte[] bytes) throws MalformedMessageException {
         Dictionary read;
         try {
             read = Bencoding.dictionary(ByteString.of(bytes));
         } catch (MalformedMessageException refused) {
             return;
         }
-        assertEquals(ByteString.of(bytes), Bencoding.encode(read));
+        assertEquals(read, Bencoding.dictionary(Bencoding.encode(read)));
     }
 
     @FuzzTest(maxDuration = "5m")
