@@ -88,6 +88,9 @@ final class QuoteRows {
                 halted++;
             } else {
                 add(table, row, at, cells);
+                if (!isFile && cells.hasSkipped()) { // such a script has no summary that could warn
+                    throw table.mistake(row, at.quote(), "a quote needs two different currencies");
+                }
             }
             rows++;
         }
@@ -139,7 +142,6 @@ final class QuoteRows {
         if (price.prices().size() == 1) {
             cells.add(
                     row,
-                    at.quote(),
                     micros,
                     pair.get(0),
                     pair.get(1),
@@ -147,7 +149,7 @@ final class QuoteRows {
             return;
         }
         for (Offer.Side side : List.of(Offer.Side.BID, Offer.Side.ASK)) {
-            cells.add(row, at.quote(), micros, pair.get(0), pair.get(1), price.offer(table, row, cells, side));
+            cells.add(row, micros, pair.get(0), pair.get(1), price.offer(table, row, cells, side));
         }
     }
 

@@ -18,12 +18,15 @@ final class RateSquare {
     private static final Pattern BEGINNING =
             Pattern.compile("\\s*+([0-9]{1,5})[,; \\t]*+\\R\\s*+[A-Z]{3}([,;]|[ \\t])\\s*+[0-9]");
 
+    /** A rate within 1 % of 1. Only such a diagonal shows that the columns are in the order of the rows. */
+    private static final String ABOUT_ONE = "1([.,]0?)?|(1[.,]00|0[.,]99)[0-9]*";
+
     private RateSquare() {}
 
     /**
      * Replaces the count above such a matrix by the names of its columns. Any other text is returned as it is.
      *
-     * @throws TableException if the matrix is not square, or its diagonal is not 1
+     * @throws TableException if the matrix is not square, or its diagonal is not about 1
      */
     static String withHeader(String text) {
         String plain = Comments.removed(text);
@@ -48,7 +51,7 @@ final class RateSquare {
                     .split(separator.isBlank() ? "\\s++" : "\\s*" + separator + "\\s*", -1);
             if (cells.length != size + 1 || !CurrencyNames.isAnyCode(cells[0])) {
                 throw new TableException(filled[row] + 1, "expected a currency such as USD, and " + size + " rates");
-            } else if (!cells[row].matches("1([.,]0*)?") && !Cells.isMissing(cells[row])) {
+            } else if (!cells[row].matches(ABOUT_ONE) && !Cells.isMissing(cells[row])) {
                 throw new TableException(
                         filled[row] + 1,
                         "expected 1 as the rate of " + cells[0] + " in itself, found " + Cells.shown(cells[row])

@@ -1,11 +1,13 @@
 package dsim.algorithms.pricefeed.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tilde is a line break. {@code date -ud 2031-03-04 +%s} prints 1930348800. */
 class QuoteTableTest {
@@ -106,5 +108,32 @@ class QuoteTableTest {
         String summary = QuoteTable.read(table.replace('~', '\n')).summary();
 
         assertEquals(clause, summary.replaceFirst("^.*?(not used[^;]*|$).*", "$1"), summary);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "base,quote,price~USD,USD,0.9997~USD,EUR,0.9~EUR,USD,1.1~EUR,EUR,1.0002",
+                "pair,price~USD/USD,0.9997~USD/EUR,0.9~EUR/USD,1.1~EUR/EUR,1.0002",
+                ",USD,EUR~USD,0.9997,0.9~EUR,1.1,1.0002",
+                "2~USD 0.9997 0.9~EUR 1.1 1.0002"
+            })
+    void skipsThePriceOfACurrencyInItselfWithOneWarning(String text) {
+        QuoteTable rounded = QuoteTable.read(text.replace('~', '\n'));
+        QuoteTable exact = QuoteTable.read(text.replace('~', '\n').replaceAll("0.9997|1.0002", "1"));
+
+        assertEquals(QuoteScript.parse("USD,EUR,0.9\nEUR,USD,1.1"), rounded.script());
+        assertFalse(rounded.isPlain());
+        assertTrue(rounded.summary().contains("skipped 2 prices"), rounded.summary());
+        assertTrue(exact.isPlain(), exact.summary());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EUR., true", "ＥＵＲ, true", "EＵR., true", "EUR, false", "EURC, false", "EUR.M, false", "CHF., false"})
+    void warnsOfCodesThatLookAlike(String code, boolean warns) {
+        QuoteTable table = QuoteTable.read("base,quote,price\nUSD,EUR,0.9\n" + code + ",GBP,0.9\nGBP,USD,1.3");
+
+        assertEquals(!warns, table.isPlain());
+        assertEquals(warns, table.summary().contains("'EUR' and '" + code + "'"), table.summary());
     }
 }
