@@ -262,6 +262,8 @@ class SimTestTest {
         String out = String.join("\n", hunt.inputReader().lines().toList());
         assertEquals(1, hunt.waitFor(), out);
         assertTrue(Files.exists(directory.resolve("hunt-bully-bug-old-leader-18.yaml")), out);
+        Path arguments = Path.of(command.replaceFirst(".*?@(.*dsim\\.args).*", "$1"));
+        assertTrue(Files.readAllLines(arguments).contains("\"-ea\""), "an actor's assertions count, as in the test");
     }
 
     @Test

@@ -105,6 +105,7 @@ final class NewAlgorithmCommand implements Callable<Integer> {
         }
         write(project.resolve("src/main/resources").resolve(PROVIDER), packageName(name) + "." + type + "\n");
         write(project.resolve(".gitignore"), "target\ndsim-runs\n");
+        write(project.resolve(".mvn/jvm.config"), "-ea\n"); // exec:java runs dsim in Maven's own JVM
     }
 
     private static void write(Path file, String text) throws IOException {

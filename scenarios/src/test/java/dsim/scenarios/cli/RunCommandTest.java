@@ -319,7 +319,7 @@ class RunCommandTest {
         assertEquals(ExitCode.INTERNAL, said.exitCode());
         assertEquals(
                 "dsim: internal error: java.lang.IllegalStateException: no time. Please report it with the command"
-                        + " line and the scenario; DSIM_DEBUG=1 shows where it happened.\n",
+                        + " line and the scenario; DSIM_DEBUG=1 shows the stack trace.\n",
                 said.complaints());
     }
 

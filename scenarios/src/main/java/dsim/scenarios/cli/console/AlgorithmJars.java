@@ -61,6 +61,7 @@ public record AlgorithmJars(ImmutableList<String> paths, ImmutableList<String> a
         URL[] urls = paths.stream().map(path -> url(path, directory)).toArray(URL[]::new);
         URLClassLoader loader =
                 new URLClassLoader(urls, AlgorithmJars.class.getClassLoader()); // open until the process ends
+        loader.setDefaultAssertionStatus(true); // as in a test; Java's option -da:PACKAGE... takes precedence
         if (loader.findResource(SERVICE) == null) {
             throw new UsageException(
                     String.join(" and ", paths) + " declares no algorithms: " + SERVICE + " is missing");

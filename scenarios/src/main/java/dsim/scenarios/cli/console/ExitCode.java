@@ -11,7 +11,7 @@ public final class ExitCode {
     /** A check failed. */
     public static final int FAILED = 1;
 
-    /** The command line or the scenario is invalid. Nothing was run. */
+    /** The command line or the scenario is invalid, or needs more memory than Java has. */
     public static final int USAGE = 2;
 
     /** A replay differs from its record. */
@@ -23,7 +23,7 @@ public final class ExitCode {
     /** The result is {@link Status#VACUOUS}. */
     static final int VACUOUS = 5;
 
-    /** The program itself has failed. */
+    /** A bug of dsim, or of the user's algorithm, has ended the command. */
     public static final int INTERNAL = 70;
 
     /** Interrupted by Ctrl-C. Finished results are printed. */

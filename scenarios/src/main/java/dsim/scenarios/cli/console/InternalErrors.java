@@ -1,6 +1,13 @@
 package dsim.scenarios.cli.console;
 
-/** Reports failures of the program itself. */
+import com.google.common.base.Throwables;
+import com.google.common.collect.Lists;
+import dsim.scenarios.registry.UsersCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reports what has ended a command unexpectedly: a lack of memory, a bug in the user's algorithm, or a bug of dsim. */
 public final class InternalErrors {
 
     /** The environment variable that enables stack traces. */
@@ -8,13 +15,36 @@ public final class InternalErrors {
 
     private InternalErrors() {}
 
-    /** Reports the failure, and how to file it. Returns the exit code. */
+    /** Reports the failure, and what to do about it. Returns the exit code. */
     public static int report(Console console, Throwable thrown) {
         console.out().flush();
-        console.report("internal error: " + thrown + ". Please report it with the command line and the scenario"
-                + (console.environment().containsKey(DEBUG) ? ":" : "; " + DEBUG + "=1 shows where it happened."));
+        List<Throwable> causes = Lists.reverse(Throwables.getCausalChain(thrown));
+        if (causes.get(0) instanceof OutOfMemoryError) {
+            console.report(
+                    "out of memory: Java's limit is " + (Runtime.getRuntime().maxMemory() >> 20)
+                            + " MiB. Raise it, as with DSIM_JAVA_OPTS=-Xmx8g, or choose a smaller run");
+            trace(console, thrown);
+            return ExitCode.USAGE;
+        }
+        String sentence = causes.stream()
+                .flatMap(cause ->
+                        usersLine(console, cause)
+                                .map(line -> "your code has thrown " + cause + ", at " + line)
+                                .stream())
+                .findFirst()
+                .orElse("internal error: " + thrown + ". Please report it with the command line and the scenario");
+        console.report(sentence
+                + (console.environment().containsKey(DEBUG) ? ":" : "; " + DEBUG + "=1 shows the stack trace."));
         trace(console, thrown);
         return ExitCode.INTERNAL;
+    }
+
+    /** The innermost line of the user's algorithm. A program that has only called the command is not to blame. */
+    private static Optional<StackTraceElement> usersLine(Console console, Throwable thrown) {
+        return Stream.of(thrown.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().startsWith("dsim.scenarios.cli."))
+                .filter(frame -> UsersCode.contains(console.algorithms(), frame.getClassName()))
+                .findFirst();
     }
 
     /** Prints the stack trace if {@value #DEBUG} is set. */
