@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.grack.nanojson.JsonParser;
 import dsim.scenarios.testkit.Page;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -49,6 +50,35 @@ class ApiPageIT {
                         .toList());
 
         assertEquals(3, Double.parseDouble(run(source("FitAlpha"), "degrees.txt")), 0.01);
+    }
+
+    @Test
+    void asksItsOwnServer() throws Exception {
+        String patient = source("AskServer").replace("address, ", "address, \"--answer-within\", \"5min\", ");
+
+        String report = run(patient, "");
+
+        assertEquals(
+                "pass",
+                JsonParser.object().from(report.substring(report.indexOf('{'))).getString("status"),
+                report);
+    }
+
+    @Test
+    void readsTheOverlayOfTheGossipLab() throws Exception {
+        Shell.in(directory)
+                .run("export", "gossip", "--nodes", "200", "--format", "scenario", "--out", "gossip.yaml")
+                .assertSays(0);
+        String program = source("Overlays").replace("class Overlays {", """
+            class Overlays {
+                public static void main(String[] args) throws Exception {
+                    String text = java.nio.file.Files.readString(java.nio.file.Path.of(args[0]));
+                    RunResult result = dsim.scenarios.run.ScenarioRun.of(dsim.scenarios.model.Scenario.parse(text));
+                    System.out.println(graph(result).vertexSet().size() + " " + (alpha(result) > 1));
+                }
+            """);
+
+        assertEquals("200 true", run(program, "gossip.yaml"));
     }
 
     private static String source(String name) throws IOException {

@@ -15,6 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +72,38 @@ class PackagedJarsIT {
                 "class Hello { public static void main(String[] words) { System.out.println(\"ready 7\"); } }");
 
         assertPasses("java: Hello.java");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dsim.jar", "dsim-library.jar"})
+    @Tag("proof")
+    void offerTheCommandToJavaPrograms(String name) throws IOException, InterruptedException {
+        PythonLab.assumePython();
+        Files.writeString(directory.resolve("hello.py"), "print('ready')");
+        Files.writeString(directory.resolve("python.yaml"), "{stop: {at: 1s}, nodes: {a: {python: hello.py}}}");
+        Files.writeString(directory.resolve("prices.csv"), "EUR,USD,1.1\nEUR,GBP,0.9\nGBP,USD,1.25\n");
+        Stream<String> libraries = Splitter.on(File.pathSeparator)
+                .splitToStream(System.getProperty("java.class.path"))
+                .filter(jar ->
+                        Path.of(jar).toUri().getPath().matches(".*/(com/google/guava|org/junit|org/opentest4j)/.*"));
+        String classPath = Stream.concat(
+                        Stream.of(name, "test-classes")
+                                .map(file -> LIBRARY.resolveSibling(file).toString()),
+                        libraries)
+                .collect(Collectors.joining(File.pathSeparator));
+
+        Process host = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        classPath,
+                        ToolHost.class.getName())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        assertEquals("", new String(host.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        assertEquals(0, host.waitFor());
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class Running implements AutoCloseable {
     private final Thread thread;
 
     /** Starts a command, which gets its standard output and standard error, and returns its exit code. */
-    Running(ToIntBiFunction<PrintWriter, PrintWriter> command) {
+    public Running(ToIntBiFunction<PrintWriter, PrintWriter> command) {
         exitCode = new FutureTask<>(() -> command.applyAsInt(new PrintWriter(out), new PrintWriter(err)));
         thread = new Thread(exitCode, "live command");
         thread.start();

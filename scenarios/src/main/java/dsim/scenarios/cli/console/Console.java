@@ -19,6 +19,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The environment of a command: streams, clock, working directory and available algorithms.
@@ -34,6 +37,8 @@ import java.util.List;
  * @param algorithms the algorithms that scenarios can run
  * @param inputs the arguments of the command, and the files that it reads
  * @param data standard output, even if {@link #withTextOnErr} has redirected {@code out}
+ * @param callersInterrupt completes when the Java program that has called the command interrupts it; empty if the
+ *     command owns the process, and so handles Ctrl-C
  */
 public record Console(
         PrintWriter out,
@@ -46,7 +51,8 @@ public record Console(
         Invocation call,
         AlgorithmRegistry algorithms,
         Inputs inputs,
-        PrintWriter data)
+        PrintWriter data,
+        Optional<CompletionStage<Void>> callersInterrupt)
         implements Workspace {
 
     /** The indentation of continuation lines. */
@@ -63,7 +69,19 @@ public record Console(
             Invocation call,
             AlgorithmRegistry algorithms,
             Inputs inputs) {
-        this(out, err, isWatched, screen, clock, directory, environment, call, algorithms, inputs, out);
+        this(
+                out,
+                err,
+                isWatched,
+                screen,
+                clock,
+                directory,
+                environment,
+                call,
+                algorithms,
+                inputs,
+                out,
+                Optional.empty());
     }
 
     /** The console of this process. */
@@ -80,6 +98,24 @@ public record Console(
                 invocationOfProcess(),
                 AlgorithmRegistry.ofClassPath(),
                 new Inputs());
+    }
+
+    /** The console of a command that a Java program calls. */
+    public static Console ofCaller(PrintWriter out, PrintWriter err, CompletionStage<Void> interrupt) {
+        ImmutableMap<String, String> environment = ImmutableMap.copyOf(System.getenv());
+        return new Console(
+                Objects.requireNonNull(out),
+                new PrintWriter(err, /* autoFlush= */ true),
+                false,
+                new Screen(false, environment),
+                Ticker.systemTicker(),
+                Path.of(""),
+                environment,
+                Invocation.byName(),
+                AlgorithmRegistry.ofClassPath(),
+                new Inputs(),
+                out,
+                Optional.of(interrupt));
     }
 
     private static boolean isOnTerminal(int descriptor) {
@@ -114,12 +150,26 @@ public record Console(
                 environment,
                 jars.in(call),
                 jars.load(directory),
-                inputs);
+                inputs,
+                data,
+                callersInterrupt);
     }
 
     /** This console for a command that writes a file to standard output, so that nothing else gets into the file. */
     public Console withTextOnErr() {
-        return new Console(err, err, isWatched, screen, clock, directory, environment, call, algorithms, inputs, data);
+        return new Console(
+                err,
+                err,
+                isWatched,
+                screen,
+                clock,
+                directory,
+                environment,
+                call,
+                algorithms,
+                inputs,
+                data,
+                callersInterrupt);
     }
 
     /** A report as text for standard output. */

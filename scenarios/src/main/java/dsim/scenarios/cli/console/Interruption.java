@@ -12,7 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles Ctrl-C gracefully: the run stops at its next event, and the process exits after the results are printed.
+ * Handles Ctrl-C gracefully: the run stops at its next event, and the process exits after the results are printed. If a
+ * Java program has called the command, the caller's interrupt takes the place of Ctrl-C, and the process goes on.
  * Active until closed.
  */
 public final class Interruption implements StepListener, TrailRecorder.Follower, AutoCloseable {
@@ -26,18 +27,25 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
 
     private final Console console;
     private final CountDownLatch printed = new CountDownLatch(1);
-    private final Thread hook = new Thread(this::interrupt, "interruption");
+    private final Thread hook = new Thread(this::stopAndExit, "interruption");
     private volatile boolean isWanted;
     private volatile Runnable stopping = () -> {};
 
     public Interruption(Console console) {
         this.console = console;
-        Runtime.getRuntime().addShutdownHook(hook);
+        console.callersInterrupt()
+                .ifPresentOrElse(
+                        interrupt -> interrupt.thenRun(this::stop),
+                        () -> Runtime.getRuntime().addShutdownHook(hook));
     }
 
-    private void interrupt() {
+    private void stop() {
         isWanted = true;
         stopping.run();
+    }
+
+    private void stopAndExit() {
+        stop();
         try {
             if (printed.await(GRACE_SECONDS, TimeUnit.SECONDS)) {
                 Runtime.getRuntime().halt(ExitCode.INTERRUPTED); // the same exit code for SIGTERM
@@ -82,6 +90,7 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
     /** Flushes the output and lets the process exit. */
     @Override
     public void close() {
+        stopping = () -> {};
         console.out().flush();
         console.err().flush();
         printed.countDown();

@@ -15,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +42,9 @@ public final class Interpreter {
 
     private static final Supplier<Interpreter> INSTALLED = Suppliers.memoize(() -> find(System.getenv()));
     private static final Map<Integer, ForkServer> SERVERS = new HashMap<>();
+
+    /** The runs and commands that still need the servers. */
+    private static final Set<Object> USERS = new HashSet<>();
 
     private final String executable;
     private final String version;
@@ -120,10 +125,28 @@ public final class Interpreter {
         return server;
     }
 
-    /** Ends all servers and waits for them. Without this call they end just after this process. */
+    /** A new directory for a run. It {@linkplain #retain retains} the servers until it is released. */
+    static synchronized Path newDirectory(Seed seed) throws IOException {
+        Path directory = server(seed, 0).newDirectory();
+        retain(directory);
+        return directory;
+    }
+
+    /** Protects the servers from {@link #shutDown} until {@link #release} is called with the same user. */
+    public static synchronized void retain(Object user) {
+        USERS.add(user);
+    }
+
+    public static synchronized void release(Object user) {
+        USERS.remove(user);
+    }
+
+    /** Ends all servers and waits for them, unless they are retained. Otherwise they end just after this process. */
     public static synchronized void shutDown() {
-        SERVERS.values().forEach(ForkServer::close);
-        SERVERS.clear();
+        if (USERS.isEmpty()) {
+            SERVERS.values().forEach(ForkServer::close);
+            SERVERS.clear();
+        }
     }
 
     /** The value of a variable that programs inherit from the environment of dsim; empty if it is not set. */

@@ -47,7 +47,7 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
 
     @Override
     public Session open(Seed seed, List<ProgramNode> nodes) throws IOException {
-        Path directory = Interpreter.server(seed, 0).newDirectory();
+        Path directory = Interpreter.newDirectory(seed);
         Path stacks = Files.createDirectory(directory.resolve("stacks"));
         return new Session() {
             @Override
@@ -71,6 +71,7 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
             @Override
             public void close() {
                 Directories.remove(directory);
+                Interpreter.release(directory);
             }
         };
     }
