@@ -37,6 +37,8 @@ public interface Programs extends AutoCloseable {
      *
      * @param lockWaits a sentence on the threads that waited for a lock at the end, which may explain a failure
      * @param ignored the settings of the programs that dsim has not simulated, which may also explain a failure
+     * @param earlyDatagrams warnings of datagrams that were sent before their port was bound, for a run that does not
+     *     pass
      * @param counts further metrics by name
      * @param fixed what no group has varied
      * @param relevant the variations that could have changed this run
@@ -49,6 +51,7 @@ public interface Programs extends AutoCloseable {
             ImmutableList<Gap> gaps,
             Optional<String> lockWaits,
             ImmutableList<String> ignored,
+            ImmutableList<String> earlyDatagrams,
             ImmutableMap<String, Integer> counts,
             ImmutableList<Variation> fixed,
             ImmutableSet<Variation> relevant,
@@ -64,6 +67,7 @@ public interface Programs extends AutoCloseable {
                     gaps,
                     lockWaits,
                     ignored,
+                    earlyDatagrams,
                     counts,
                     fixed,
                     relevant,

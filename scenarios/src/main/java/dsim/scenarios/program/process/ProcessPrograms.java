@@ -127,6 +127,7 @@ public final class ProcessPrograms implements Programs {
                 edition.has(Behaviour.GAPS_IN_EVIDENCE) ? run.gaps().all() : ImmutableList.of(),
                 run.lockWaits(),
                 run.ignored(),
+                host.map(Host::earlyDatagrams).orElse(ImmutableList.of()),
                 ImmutableMap.copyOf(Maps.filterValues(
                         ImmutableMap.of(RunState.UNHASHED, count, UNMATCHED_RULES, unmatched), each -> each > 0)),
                 Stream.of(Variation.values())

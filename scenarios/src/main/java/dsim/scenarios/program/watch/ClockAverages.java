@@ -6,6 +6,8 @@ import static dsim.scenarios.program.watch.ClockReading.relation;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import dsim.document.Answer;
+import dsim.document.Status;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,6 +28,27 @@ final class ClockAverages {
     static final String INVENTED = "The programs invent their clocks, so dsim can judge only whether they agree";
 
     private static final String IF_INVENTED = ". If your programs invent their clocks, remove 'clock' from the groups";
+
+    /** The two times that are furthest apart, and their distance. */
+    private record Spread(ClockReading ahead, ClockReading behind, long nanos) {
+
+        static Spread of(List<ClockReading> times) {
+            ClockReading first = times.get(0);
+            Comparator<ClockReading> byTime = Comparator.comparingLong(time -> time.aheadOf(first));
+            ClockReading ahead = Collections.max(times, byTime);
+            ClockReading behind = Collections.min(times, byTime);
+            return new Spread(ahead, behind, ahead.aheadOf(first) - behind.aheadOf(first));
+        }
+
+        long slack() {
+            return TOLERANCE_NANOS + Math.max(ahead.unitNanos(), behind.unitNanos());
+        }
+
+        /** How far the middle between the two times is ahead of true time. */
+        long middle() {
+            return onDial(behind.aheadNanos() + nanos / 2);
+        }
+    }
 
     /**
      * How far the first machine is ahead of true time. The other numbers count from it, and so avoid the dial's end.
@@ -81,21 +104,18 @@ final class ClockAverages {
             return Finding.vacuous(
                     0, "fewer than two nodes have printed a time", "Give at least two nodes a rule with 'clock'");
         }
-        Comparator<ClockReading> byTime = Comparator.comparingLong(time -> time.aheadOf(times.get(0)));
-        ClockReading ahead = Collections.max(times, byTime);
-        ClockReading behind = Collections.min(times, byTime);
-        long spread = ahead.aheadOf(times.get(0)) - behind.aheadOf(times.get(0));
-        long slack = TOLERANCE_NANOS + Math.max(ahead.unitNanos(), behind.unitNanos());
+        Spread spread = Spread.of(times);
+        long slack = spread.slack();
         boolean doMachinesDiffer = range.getMax() - range.getMin() > slack;
-        if (spread > slack) {
+        if (spread.nanos > slack) {
             return Finding.fail(
                     count,
-                    ahead.quotation() + " is " + relation(spread) + " " + behind.quotation()
+                    spread.ahead.quotation() + " is " + relation(spread.nanos) + " " + spread.behind.quotation()
                             + (doMachinesDiffer && hasOtherTime ? IF_INVENTED : ""),
-                    ahead.event(),
-                    behind.event());
+                    spread.ahead.event(),
+                    spread.behind.event());
         } else if (doMachinesDiffer) {
-            return ofAgreedTime(onDial(behind.aheadNanos() + spread / 2 - originNanos), slack, count, ahead.event());
+            return ofAgreedTime(onDial(spread.middle() - originNanos), slack, count, spread.ahead.event());
         }
         return hasOtherTime
                 ? Finding.pass(count, count + " times agree. " + INVENTED)
@@ -109,15 +129,9 @@ final class ClockAverages {
 
     private Finding ofAgreedTime(long agreed, long slack, int count, TraceEvent example) {
         String result = count + " times agree, " + relation(onDial(originNanos + agreed)) + " true time";
-        Optional<String> master = heard.keySet().stream()
-                .filter(machines::containsKey)
-                .max(Comparator.comparingInt(node -> heard.get(node).size()));
-        List<Long> slaves = master.stream()
-                .flatMap(node -> heard.get(node).stream())
-                .flatMap(node -> Optional.ofNullable(machines.get(node)).stream())
-                .toList();
-        List<Long> all = new ArrayList<>(slaves);
-        master.map(machines::get).ifPresent(all::add);
+        Optional<String> master = master();
+        List<Long> slaves = slaves();
+        List<Long> all = participants();
         boolean isMirrored = !slaves.isEmpty()
                 && isMirrored(agreed, all.get(slaves.size()), List.of(average(all), average(slaves)), slack);
         if (isMirrored && !(isInRange(agreed, slack) && mayOmitClocks(agreed, all, slack))) {
@@ -139,6 +153,45 @@ final class ClockAverages {
                     example);
         }
         return Finding.pass(count, result);
+    }
+
+    /** Compares the agreed time with the average of the machines. There must be at least one time. */
+    Answer answer(List<ClockReading> times) {
+        Spread spread = Spread.of(times);
+        long average = onDial(originNanos + average(participants()));
+        String ofMachines = "The average of the machines' clocks is " + relation(average) + " true time.";
+        if (times.size() < 2 || spread.nanos > spread.slack()) {
+            return Answer.of(ofMachines);
+        }
+        long miss = onDial(spread.middle() - average);
+        boolean isMissed = Math.abs(miss) > spread.slack() && finding(times).status() == Status.PASS;
+        return Answer.of(
+                "The clocks agree on a time that is " + relation(spread.middle()) + " true time.",
+                ofMachines,
+                isMissed
+                        ? "So the agreed time is not the average, but " + relation(miss)
+                                + " it. The check 'clocks-agree' demands only agreement."
+                        : "");
+    }
+
+    private Optional<String> master() {
+        return heard.keySet().stream()
+                .filter(machines::containsKey)
+                .max(Comparator.comparingInt(node -> heard.get(node).size()));
+    }
+
+    private List<Long> slaves() {
+        return master().stream()
+                .flatMap(node -> heard.get(node).stream())
+                .flatMap(node -> Optional.ofNullable(machines.get(node)).stream())
+                .toList();
+    }
+
+    /** The machines of the slaves, and then the master's machine. If no slave is known, all machines count. */
+    private List<Long> participants() {
+        List<Long> all = new ArrayList<>(slaves());
+        master().map(machines::get).ifPresent(all::add);
+        return all.size() < 2 ? List.copyOf(machines.values()) : all;
     }
 
     /** Whether a time is the mirror image of one of the averages at the master's clock, and far from all of them. */

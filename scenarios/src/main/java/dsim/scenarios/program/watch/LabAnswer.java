@@ -41,20 +41,24 @@ record LabAnswer(ProgramClocks clocks, ProgramRing ring) implements PassiveObser
         if (times.isEmpty()) {
             return Stream.empty();
         }
-        ClockReading worst = Collections.max(times, Comparator.comparingLong(time -> Math.abs(time.aheadNanos())));
         Answer answer = clocks.areInvented()
                 ? Answer.of(ClockAverages.INVENTED + ".")
-                : Answer.of(
-                        worst.node() + " has the largest remaining error: its last time is "
-                                + ClockReading.relation(worst.aheadNanos()) + " true time.",
-                        clocks.trips()
-                                .of(worst.node())
-                                .map(RoundTrips.Estimate::server)
-                                .filter(server -> Math.abs(server.aheadNanos()) >= NANOS_PER_MILLI)
-                                .map(server -> "The clock of " + server.node() + ", which answered it, is "
-                                        + ClockReading.relation(server.aheadNanos()) + " true time.")
-                                .orElse(""));
+                : clocks.comparisonWithAverage().orElseGet(() -> largestError(times));
         return Stream.of(errors(times), answer.showing(errors(first(times, ROWS_SHOWN))));
+    }
+
+    private Answer largestError(List<ClockReading> times) {
+        ClockReading worst = Collections.max(times, Comparator.comparingLong(time -> Math.abs(time.aheadNanos())));
+        return Answer.of(
+                worst.node() + " has the largest remaining error: its last time is "
+                        + ClockReading.relation(worst.aheadNanos()) + " true time.",
+                clocks.trips()
+                        .of(worst.node())
+                        .map(RoundTrips.Estimate::server)
+                        .filter(server -> Math.abs(server.aheadNanos()) >= NANOS_PER_MILLI)
+                        .map(server -> "The clock of " + server.node() + ", which answered it, is "
+                                + ClockReading.relation(server.aheadNanos()) + " true time.")
+                        .orElse(""));
     }
 
     private Table errors(List<ClockReading> times) {

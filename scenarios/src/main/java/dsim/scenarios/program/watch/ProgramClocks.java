@@ -5,6 +5,8 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
 import dsim.algorithms.clocks.protocol.ClockObservation;
+import dsim.check.Condition;
+import dsim.document.Answer;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
@@ -49,6 +51,8 @@ final class ProgramClocks implements TraceSink {
     private final Map<String, Long> steps = new HashMap<>();
 
     private Optional<String> unreadable = Optional.empty();
+    private boolean checksBound;
+    private boolean checksAgreement;
 
     private ProgramClocks(List<Address> reporters) {
         this.reporters = reporters;
@@ -131,14 +135,22 @@ final class ProgramClocks implements TraceSink {
         return trips;
     }
 
-    /** The finding of {@code clocks-within-bound}. */
-    Finding withinBound(long leastLatencyNanos) {
-        return unlessIncomplete(trips.finding(expected, leastLatencyNanos));
+    /** Starts the check {@code clocks-within-bound}. */
+    Condition checkBound(long leastLatencyNanos) {
+        checksBound = true;
+        return Finding.condition(
+                this, "printed time", () -> unlessIncomplete(trips.finding(expected, leastLatencyNanos)));
     }
 
-    /** The finding of {@code clocks-agree}. */
-    Finding agreement() {
-        return unlessIncomplete(averages.finding(times()));
+    /** Starts the check {@code clocks-agree}. */
+    Condition checkAgreement() {
+        checksAgreement = true;
+        return Finding.condition(this, "clock", () -> unlessIncomplete(averages.finding(times())));
+    }
+
+    /** Compares the times with the machines' average, if the checks show that the programs seek it, as in Berkeley. */
+    Optional<Answer> comparisonWithAverage() {
+        return checksAgreement && !checksBound ? Optional.of(averages.answer(times())) : Optional.empty();
     }
 
     /** A failure stands, but anything else needs a readable time from every node with the rule. */

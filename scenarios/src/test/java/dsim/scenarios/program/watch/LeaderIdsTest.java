@@ -180,6 +180,7 @@ class LeaderIdsTest {
     @CsvSource(delimiter = '|', textBlock = """
             -, is 2, is 1 / -, is 2, is me & is 1 / is me & is 2  | VACUOUS
             -, is 3 / is me & @ 2.1 & is 3 / -, is me             | PASS
+            is me & @ 1.2 & is 2 & @ 1.3 & is 3 / is me & @ 1.1 & is 3 / is me | PASS
             is 3 / is 3, is me & nap 0.1 & is 3 / is me           | PASS
             """)
     void aWinnerThatNamesAnotherNumberMayMeanItself(String steps, Status outcome) throws IOException {

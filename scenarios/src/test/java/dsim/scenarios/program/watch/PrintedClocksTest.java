@@ -4,6 +4,7 @@ import static dsim.scenarios.testkit.ScriptedNodes.assertOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dsim.document.Answer;
 import dsim.document.Status;
 import dsim.scenarios.program.process.Transcripts;
 import dsim.scenarios.run.RunResult;
@@ -147,5 +148,33 @@ class PrintedClocksTest {
                         .orElseThrow()
                         .algorithm()
                         .name());
+    }
+
+    /** The machines are 0, 20, 40 and 60 s ahead, and the slaves print at 2 s. */
+    @ParameterizedTest
+    @CsvSource({"32, 30 s, false", "02, 0 s, true", "42, 40 s, true"})
+    void comparesTheAgreedTimeWithTheAverage(String second, String agreed, boolean isMissed) throws IOException {
+        RunResult result = berkeley(
+                "20 40 60",
+                "is T / is T / is T".replace("T", "0:00:" + second + ".000"),
+                "expect: [{finally: clocks-agree}]");
+
+        String answer = Answer.in(result.sections()).sentences().toString();
+        assertOutcome(Status.PASS, result);
+        assertThat(answer)
+                .contains("time that is " + agreed, "clocks is 30 s ahead")
+                .doesNotContain("remaining error");
+        assertEquals(isMissed, answer.contains("demands only agreement"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", {finally: clocks-agree}"})
+    void cristiansCheckKeepsTheRemainingError(String otherCheck) throws IOException {
+        RunResult result = berkeley(
+                "20 40", "is 0:00:02.0 / is 0:00:02.1", "expect: [{finally: clocks-within-bound}" + otherCheck + "]");
+
+        assertThat(Answer.in(result.sections()).sentences().toString())
+                .contains("b has the largest remaining error")
+                .doesNotContain("average");
     }
 }

@@ -145,4 +145,12 @@ class ProgramRingTest {
                         WATCH,
                         "faults: [{at: 5s, crash: p2}], expect: [{eventually: successors-right, within: 4s, after: crash}]"));
     }
+
+    @Test
+    void aFailureSaysThatANodeCountsUntilItExits() throws IOException {
+        RunResult result = transcripts.run("id 2, @ 4 & next 12 / id 9, goodbye / id 12, next 2", WATCH, FINALLY);
+
+        assertOutcome(Status.FAIL, result);
+        assertThat(result.verdicts().get(0).explanation()).contains("counts until it exits or crashes");
+    }
 }
