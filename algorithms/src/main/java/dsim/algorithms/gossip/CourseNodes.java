@@ -107,6 +107,7 @@ final class CourseNodes {
                         "dead-reported",
                         "no-unreported-deaths")
                 .revision(9, "a neighbour that has never answered is dead if connections to it hang")
+                .revision(10, "the check is vacuous if no message was planned", "everyone-heard")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))

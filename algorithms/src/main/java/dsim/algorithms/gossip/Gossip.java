@@ -82,6 +82,7 @@ public final class Gossip implements AlgorithmProvider {
                         "a seed need not remove a dead peer that it no longer lists",
                         "dead-reported",
                         "no-unreported-deaths")
+                .revision(6, "the check is vacuous if no message was planned", "everyone-heard")
                 .observedTheory(GossipTheory::of)
                 .narrator(GossipNarration.SENTENCES)
                 .build();

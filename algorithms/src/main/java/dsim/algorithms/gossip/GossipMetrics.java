@@ -8,6 +8,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition.Trait;
+import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.NodeGroup;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.gossip.history.Deaths;
@@ -53,7 +54,8 @@ final class GossipMetrics {
                         "no-duplicate-delivery",
                         "no peer accepts a message twice, or its own. A restarted peer has forgotten all messages, so it may accept them again."
                                 + " The check is vacuous if no message was delivered",
-                        (run, shared) -> GossipChecks.noDuplicateDelivery(shared.of(DELIVERIES)),
+                        (run, shared) -> GossipChecks.noDuplicateDelivery(
+                                shared.of(DELIVERIES), isMessagePlanned(run, workload)),
                         Trait.INVARIANT)
                 .check(
                         "everyone-heard",
@@ -63,7 +65,8 @@ final class GossipMetrics {
                                         shared.of(DELIVERIES),
                                         byNode(
                                                 run.groups(),
-                                                each -> workload.apply(each).messages()))
+                                                each -> workload.apply(each).messages()),
+                                        isMessagePlanned(run, workload))
                                 .covering(run.nodes(), Joined.class::isInstance))
                 .check(
                         "dead-reported",
@@ -113,6 +116,12 @@ final class GossipMetrics {
                         "overlay",
                         run -> new OverlayReport(
                                 run.of(OVERLAY), run.of(DELIVERIES), run.of(FAILURES), run.of(deaths)));
+    }
+
+    private static <C> boolean isMessagePlanned(Deployment<C> run, Function<C, GossipWorkload> workload) {
+        return !run.actions().isEmpty()
+                || run.groups().stream()
+                        .anyMatch(group -> workload.apply(group.config()).messages() > 0);
     }
 
     private static Condition deadReported(SharedAggregates run, boolean needsCrash) {

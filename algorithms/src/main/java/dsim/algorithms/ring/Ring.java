@@ -80,6 +80,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
                 .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
+                .report("slow-laps", SlowLaps::new)
                 .observedTheory(RingTheory::of)
                 .appearances(RingReasons::new)
                 .narrator(() -> new ElectionNarration(RingMessage.COUNTED, RingMessage::content))

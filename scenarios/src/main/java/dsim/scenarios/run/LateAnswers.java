@@ -202,7 +202,7 @@ final class LateAnswers implements TraceSink {
     /** A sentence about the first such expiry of each timeout. */
     Answer answer() {
         Set<Timeout> named = new HashSet<>();
-        return Emphasis.PROBLEM.of(expiries.stream()
+        return Emphasis.OBSTACLE.of(expiries.stream()
                 .filter(expiry -> !expiry.travelling().isLost && named.add(expiry.timeout()))
                 .limit(NAMED_MAX)
                 .map(Expiry::sentence)

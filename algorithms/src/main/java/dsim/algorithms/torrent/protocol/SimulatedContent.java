@@ -2,6 +2,7 @@ package dsim.algorithms.torrent.protocol;
 
 import dsim.actor.ByteString;
 import dsim.algorithm.Param;
+import dsim.document.Numbers;
 
 /** The file of a simulated swarm. Its bytes do not exist. */
 public record SimulatedContent(
@@ -18,6 +19,17 @@ public record SimulatedContent(
         long piece) {
 
     private static final ByteString INFO_HASH = ByteString.of(new byte[20]);
+
+    /** No run with so many pieces could finish, because each piece takes several events at each node. */
+    private static final long PIECES_MAX = 100_000_000;
+
+    public SimulatedContent {
+        if (piece > 0 && (size - 1) / piece >= PIECES_MAX) {
+            throw new IllegalArgumentException(
+                    "a simulated file may have at most " + Numbers.counted(PIECES_MAX, "piece") + ", but this one has "
+                            + Numbers.grouped((size - 1) / piece + 1) + ": lower 'size', or raise 'piece'");
+        }
+    }
 
     /** The torrent that describes it. */
     public Torrent torrent() {

@@ -53,7 +53,8 @@ class ChurnTest {
         Failures detections = classroom.listen(new Failures());
         Condition falseDeaths = classroom.listen(
                 GossipChecks.noFalseDeaths(detections, classroom.listen(new MissedReplies(detections))));
-        Condition duplicates = classroom.listen(GossipChecks.noDuplicateDelivery(classroom.listen(new Deliveries())));
+        Condition duplicates =
+                classroom.listen(GossipChecks.noDuplicateDelivery(classroom.listen(new Deliveries()), true));
         Overlay overlay = classroom.overlay();
         SeedLists lists = classroom.listen(new SeedLists(classroom.overlay()));
         GossipChecks.SeedsKnow seedsKnow = new GossipChecks.SeedsKnow(lists);

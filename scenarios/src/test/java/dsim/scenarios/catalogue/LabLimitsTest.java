@@ -1,0 +1,61 @@
+package dsim.scenarios.catalogue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The results of labs on both sides of their timeouts, tolerances and sizes. */
+class LabLimitsTest {
+
+    @TempDir
+    private Path directory;
+
+    private WorkedExample run(String arguments) {
+        return WorkedExample.ofCommand(directory, "run " + arguments);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --messages 0                                        | vacuous
+            --messages 1 --loss 100%                            | fail
+            --messages 0 --set workload=[{"at":"90s","do":"say","node":"peer1"}] | pass
+            --messages 0 --set workload=[{"at":"90s","do":"say","node":"peer3"}] | fail
+            """)
+    void gossipIsVacuousOnlyIfNoMessageWasPlanned(String options, String verdict) {
+        run("gossip --nodes 5 --until 150s " + options).hasVerdict(verdict);
+    }
+
+    /** A lap of eight nodes takes 8 × 150 ms. */
+    @ParameterizedTest
+    @CsvSource({"--until 9s", "--set stop.max-events=500"})
+    void aRingNamesATimeoutThatIsShorterThanItsLap(String end) {
+        String ring = "ring --latency 150ms " + end + " --coordinator-within ";
+
+        run(ring + "1199ms").hasVerdict("fail").prints("takes 1.2 s", "nodes.p.params.coordinator-within");
+        assertThat(run(ring + "1201ms").hasVerdict("pass").json().get("answer").toString())
+                .doesNotContain("coordinator-within");
+    }
+
+    @Test
+    void cristianShowsTheCorrectionOfAnOffsetFromAFile() throws IOException {
+        WorkedExample.ofText(directory, """
+                stop: {at: 5s}
+                network: {latency: 20ms}
+                nodes: {server: {run: time-server}, watch: {run: cristian, clock: {offset: -47s}}}
+                """).prints("watch corrects its clock by +47 s.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400000GiB, 256KiB", "100000001KiB, 1KiB"})
+    void aFileWithTooManyPiecesIsRefused(String size, String piece) {
+        Shell.in(directory)
+                .run("run", "torrent", "--size", size, "--piece", piece)
+                .assertSays(2, "at most 100,000,000 pieces");
+    }
+}
