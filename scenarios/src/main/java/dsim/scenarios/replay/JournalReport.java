@@ -13,8 +13,8 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.stored.Build;
 import dsim.scenarios.stored.StoredJournal;
 import dsim.scenarios.trial.RunSummary;
-import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +36,10 @@ public final class JournalReport {
      * @throws BrokenRecordException if the journal is invalid, or of a later release than the reader
      */
     public static Document of(Path file, Build reader) throws IOException, BrokenRecordException {
-        StoredJournal journal = StoredJournal.parse(TextFile.decodeLenient(Files.readAllBytes(file)));
+        StoredJournal journal;
+        try (InputStream content = Files.newInputStream(file)) {
+            journal = StoredJournal.read(content);
+        }
         journal.origin().requireReadableBy(reader);
         List<RunSummary> runs = new ArrayList<>();
         Table.Builder metrics = Table.titled(
