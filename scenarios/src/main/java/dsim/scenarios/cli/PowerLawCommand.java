@@ -96,7 +96,11 @@ final class PowerLawCommand implements Callable<Integer> {
         if (discrete && continuous) {
             throw new UsageException("--discrete cannot be combined with --continuous");
         }
-        SampleOptions.Sample sample = input.read(console, file, discrete);
+        SampleOptions.Sample sample;
+        Percent reading = Percent.ticking(console, "files");
+        try (reading) {
+            sample = input.read(console, file, discrete);
+        }
         Tally tally = sample.tally();
         Scale scale = discrete || !continuous && tally.isWhole() ? Scale.DISCRETE : Scale.CONTINUOUS;
         try (Interruption interruption = new Interruption(console)) {
@@ -123,7 +127,7 @@ final class PowerLawCommand implements Callable<Integer> {
 
     /** The result of the study; empty if it was interrupted. */
     private Optional<PowerLawStudy> study(Tally tally, PowerLawStudy.Plan plan, Interruption interruption) {
-        try (Percent progress = new Percent(console, "samples", plan.samples())) {
+        try (Percent progress = Percent.ticking(console, "samples").begin(plan.samples())) {
             return Optional.of(PowerLawStudy.of(tally, plan, () -> {
                 if (interruption.isWanted()) {
                     throw new CancellationException("interrupted");

@@ -12,6 +12,7 @@ import dsim.reports.stats.GraphSource;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.Percent;
 import dsim.scenarios.cli.option.Jobs;
 import dsim.scenarios.cli.option.ParamOption;
 import dsim.scenarios.cli.option.RecordOptions;
@@ -86,13 +87,17 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         O given = options.read(console, spec.commandLine().getParseResult(), ofScenario);
         graph.check(console, options.words(spec.commandLine().getParseResult()));
         try (Interruption interruption = new Interruption(console)) {
-            StudyTrials trials =
-                    new StudyTrials(console, spec.commandLine().getParseResult(), files, graph, threads, interruption);
+            Percent percent = Percent.ticking(console, "trials");
+            StudyTrials trials = new StudyTrials(
+                    console, spec.commandLine().getParseResult(), files, graph, threads, interruption, percent);
             SingleSeed.warn(console, trials.argument("--seeds"));
             try {
-                Document report = election.isGiven()
-                        ? election.measure(console, (Elections.Options) given, trials, interruption)
-                        : study.report().apply(given, trials);
+                Document report;
+                try (percent) {
+                    report = election.isGiven()
+                            ? election.measure(console, (Elections.Options) given, trials, interruption)
+                            : study.report().apply(given, trials);
+                }
                 if (!interruption.isWanted()) {
                     files.print(console, report);
                     files.write(report.withNext(Iterables.concat(List.of(again()), report.next())));

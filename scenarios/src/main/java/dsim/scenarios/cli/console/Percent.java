@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.console;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.ProgressListener;
 import java.time.Duration;
@@ -11,13 +12,17 @@ import java.util.Optional;
  */
 public final class Percent implements AutoCloseable {
 
+    private static final Duration TICK = Duration.ofMillis(250);
+
     private final Console console;
     private final String what;
-    private final long all;
     private final StatusLine line;
+    private long all;
     private long done;
     private long tenthsReported;
     private Optional<TimeLeft> timeLeft = Optional.empty();
+    private String estimate = "";
+    private boolean isTicking;
 
     /**
      * Starts at zero.
@@ -29,7 +34,41 @@ public final class Percent implements AutoCloseable {
         this.console = console;
         this.what = what;
         this.all = all;
-        this.line = new StatusLine(console, Duration.ofMillis(250));
+        this.line = new StatusLine(console, TICK);
+    }
+
+    /** Progress whose line on a terminal is redrawn by the clock until it is closed, even while no unit finishes. */
+    public static Percent ticking(Console console, String what) {
+        Percent percent = new Percent(console, what, 0);
+        if (console.isWatched()) {
+            percent.isTicking = true;
+            Thread clock = new Thread(percent::tickUntilClosed, "progress");
+            clock.setDaemon(true);
+            clock.start();
+        }
+        return percent;
+    }
+
+    private void tickUntilClosed() {
+        do {
+            Uninterruptibles.sleepUninterruptibly(TICK);
+        } while (tick());
+    }
+
+    private synchronized boolean tick() {
+        if (isTicking) {
+            line.showWithSeconds(all == 0 ? "working" : text());
+        }
+        return isTicking;
+    }
+
+    /** Starts at zero, with a new total number of units. */
+    public synchronized Percent begin(long units) {
+        all = units;
+        done = 0;
+        tenthsReported = 0;
+        timeLeft = Optional.empty();
+        return this;
     }
 
     /** Also shows how long the rest will take, for work with a steady pace. */
@@ -50,17 +89,20 @@ public final class Percent implements AutoCloseable {
 
     /** Counts a finished unit. */
     public synchronized void step() {
-        String remark = timeLeft.map(time -> time.text(done + 1, all)).orElse("");
         done++;
-        String text = done + " of " + all + " " + what + (remark.isEmpty() ? "" : ", " + remark);
+        estimate = timeLeft.map(time -> time.text(done, all)).orElse("");
         if (console.isWatched()) {
-            if (line.isDue()) {
-                line.show(text);
+            if (!isTicking && line.isDue()) {
+                line.show(text());
             }
         } else if (timeLeft.map(TimeLeft::takeTurn).orElse(false) || 10 * done / Math.max(1, all) > tenthsReported) {
             tenthsReported = 10 * done / all;
-            console.report(text);
+            console.report(text());
         }
+    }
+
+    private String text() {
+        return done + " of " + all + " " + what + (estimate.isEmpty() ? "" : ", " + estimate);
     }
 
     /** Shows the progress of a live run. */
@@ -84,7 +126,8 @@ public final class Percent implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        isTicking = false;
         clear();
     }
 }

@@ -3,12 +3,14 @@ package dsim.scenarios.cli.console;
 import com.google.common.base.Ascii;
 import dsim.reports.print.PlainText;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** A line on the terminal that is overwritten as work progresses. Not thread-safe. */
 public final class StatusLine implements AutoCloseable {
 
     private final Console console;
     private final long everyNanos;
+    private final long createdAt;
     private long shownAt;
     private int width;
 
@@ -20,7 +22,8 @@ public final class StatusLine implements AutoCloseable {
     public StatusLine(Console console, Duration every) {
         this.console = console;
         this.everyNanos = every.toNanos();
-        this.shownAt = console.clock().read();
+        this.createdAt = console.clock().read();
+        this.shownAt = createdAt;
     }
 
     /** Whether the next update is due. */
@@ -39,6 +42,11 @@ public final class StatusLine implements AutoCloseable {
         String fitting = Ascii.truncate(text, console.screen().width() - 1, "…"); // a wrapped line cannot be replaced
         print("\r" + PlainText.padded(fitting, width) + "\r"); // a message then replaces it
         width = fitting.length();
+    }
+
+    /** Replaces the text, and puts the age of this line before it, so that the line changes while the text does not. */
+    void showWithSeconds(String text) {
+        show("[" + TimeUnit.NANOSECONDS.toSeconds(console.clock().read() - createdAt) + " s] " + text);
     }
 
     /** Replaces the text on a terminal; otherwise prints it as a line of its own. */
