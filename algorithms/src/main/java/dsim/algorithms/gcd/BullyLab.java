@@ -9,6 +9,7 @@ public final class BullyLab {
     public static final Lab LAB = Lab.named("bully", "Bully with a GCD")
             .scenario("gcd-birthday-election")
             .exercises("gcd-leader-crash")
+            .terms(BirthdayTerms::of)
             .topic("elections")
             .metric("election.messages")
             .server("serve", "gcd")

@@ -75,7 +75,7 @@ function drawLabels({moment: {nanos, nodes, marks, partition}, geometry, radius,
   const showsIdentifier = ({identifier}) => identifier !== undefined && fits(identifier);
   const shortName = node => isNumbered(node) ? node.name.slice(familyOf(node).length) : node.name;
   const textInside = node => hasDial(node.look, radius) ? '' : [node.identifier ?? shortName(node)].find(fits) ?? '';
-  const needsName = (node, inside) => inside !== node.name
+  const needsName = (node, inside) => inside !== node.name && !node.shownName.endsWith(' ' + inside)
       && (!isNumbered(node) || showsIdentifier(node) || hasDial(node.look, radius)
           || rank(node) <= 0 || !inside && rank(node) < FEW || families.get(familyOf(node))[0] === node);
 
@@ -91,7 +91,7 @@ function drawLabels({moment: {nanos, nodes, marks, partition}, geometry, radius,
   const isCommon = look => look.group && nodes.length > 2 * FEW && labels.get(look.label).length > nodes.length / 2;
 
   /** A role, a name or an identifier that the label has is not repeated. */
-  function linesOf({name, identifier, look, outage, roles, isStarted}, hasName) {
+  function linesOf({shownName: name, identifier, look, outage, roles, isStarted}, hasName) {
     const state = [outage, ...roles.map(role => role.label).filter(role => !look.label.includes(role))].filter(Boolean).join(', ');
     const ofRole = roles.length ? colour.series[roles[0].look] : undefined;
     const isInside = showsIdentifier({identifier}) && look.label.endsWith(' ' + identifier);

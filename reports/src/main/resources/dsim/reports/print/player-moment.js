@@ -8,7 +8,8 @@ const FLIGHTS_MAX = 2000;
 function momentAt(run, pace, millis, nanos, step) {
   const {places, width} = run.scene, looks = looksAt(run, nanos, step?.number);
   const isNow = span => span.from <= nanos && (nanos < span.to || span.to >= run.end);
-  const nodes = places.map(([x, y], node) => ({name: run.nodes[node], x: x / width, y: y / 1000, outage: '', roles: [],
+  const nodes = places.map(([x, y], node) => ({name: run.nodes[node], shownName: run.shownNames[node],
+    x: x / width, y: y / 1000, outage: '', roles: [],
     isStarted: !(run.startTimes[node] > nanos), look: looks[node], identifier: looks[node].identifier ?? firstLook(run, node).identifier}));
   const marks = looks.slice(places.length).map(look => ({look}));
   const final = step ? looksAt(run, nanos) : looks; // a role or a link that changes at this instant waits for its node's step

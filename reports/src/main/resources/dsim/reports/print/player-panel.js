@@ -14,7 +14,7 @@ const isTold = (run, event) => run.kinds[run.kind[event]] === 'observation' && (
 
 /** Says what the look of a node shows. */
 function describeLook({label, group, pointer}, nodes) {
-  const target = nodes[pointer]?.name;
+  const target = nodes[pointer]?.shownName;
   return [label, group !== label && group, target && !label.includes(target) && `points to ${target}`].filter(Boolean);
 }
 
@@ -26,11 +26,11 @@ function describeNode(run, moment, position, steps) {
   const when = event => ` at ${(run.time[event] / 1e9).toFixed(3)}\u00a0s`;
   const sentenceOf = event => isRecord(run, event) && run.sentences.has(event)
       ? steps.find(step => step.event === event)?.text ?? forReader(run, run.sentences.get(event)) : inPlainWords(run, event);
-  return [`${node.name} is ${state}.`, ...describeLook(node.look, moment.nodes),
+  return [`${node.shownName} is ${state}.`, ...describeLook(node.look, moment.nodes),
     ...own(3, i => isTold(run, i)).map(i => sentenceOf(i) + when(i)),
-    ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${run.names[run.name[i]]} to ${run.nodes[run.link[i]]}${when(i)}`),
+    ...own(1, i => run.kind[i] === run.SEND).map(i => `last sent ${run.names[run.name[i]]} to ${run.shownNames[run.link[i]]}${when(i)}`),
     ...own(1, i => run.kind[i] === run.DELIVER).map(i =>
-        `last received ${run.names[run.name[run.link[i]]]} from ${run.nodes[run.node[run.link[i]]]}${when(i)}`)];
+        `last received ${run.names[run.name[run.link[i]]]} from ${run.shownNames[run.node[run.link[i]]]}${when(i)}`)];
 }
 
 /** Shows tables, if they have changed. */
@@ -50,8 +50,8 @@ function fillTables(parent, tables) {
 
 /** Says what the stage leaves out, and how far the rumour has spread. */
 function describeStage(run, {nodes, oneIn, rumour, nanos}) {
-  const reached = rumour && [...rumour.reached.values()].filter(at => at <= nanos).length;
-  return [rumour && `The ${run.names[rumour.type]} of ${run.nodes[rumour.origin]} has reached ${reached} of the nodes.`,
+  const reached = rumour && [...rumour.reached.values()].filter(at => at <= nanos).length - 1; // without the origin
+  return [rumour && `The ${run.names[rumour.type]} of ${run.nodes[rumour.origin]} has reached ${reached} of the other nodes.`,
     nodes.length < run.nodes.length && `The first ${nodes.length} of ${run.nodes.length} nodes are shown.`,
     nanos >= run.scene.looks.end && 'The states of the nodes change too often to be shown any further.',
     oneIn > 1 && `One in ${oneIn} messages is shown.`].filter(Boolean).join(' ');

@@ -65,9 +65,9 @@ function findSteps(run) {
 }
 
 function describeStep(run, event) {
-  const origin = run.origin(event), from = run.nodes[run.node[origin]];
+  const origin = run.origin(event), from = run.shownNames[run.node[origin]];
   if (run.isLocal(event)) return `${from}: ${inPlainWords(run, event)}`;
-  const type = run.names[run.name[origin]], to = run.nodes[run.link[origin]];
+  const type = run.names[run.name[origin]], to = run.shownNames[run.link[origin]];
   return origin === event ? `${from} sends ${type} to ${to}` : `${type} from ${from} to ${to} ${whyDropped(run, event)}`;
 }
 

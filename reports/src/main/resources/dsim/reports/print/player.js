@@ -235,7 +235,7 @@ function createPlayer(parent, colours, onTime) {
     controls.load(run, pace, lesson.length < steps.length);
     choice.replaceChildren();
     make('option', choice, {value: -1, textContent: player.hint});
-    run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.nodes[node]}));
+    run.scene.places.forEach((_, node) => make('option', choice, {value: node, textContent: run.shownNames[node]}));
     selected = run.scene.opensNode ?? selected;
     choice.value = selected = selected < run.scene.places.length ? selected : -1;
     story.replaceChildren();
@@ -290,8 +290,8 @@ function createPlayer(parent, colours, onTime) {
     /** The current picture as data, for scripts and tests. */
     drawn: () => moment && {nanos: moment.nanos, isPlaying, caption: headline.textContent.replaceAll('\u00a0', ' '), length: pace.length,
       step: current, steps: steps.length, sketch: moment.sketch, cards: moment.marks.map(mark => mark.look).filter(look => look.isCard),
-      nodes: moment.nodes.map(({name, outage, roles, point, look, written = []}) =>
-        ({name, outage, point, roles: roles.map(role => role.label), look, written})),
+      nodes: moment.nodes.map(({name, identifier, outage, roles, point, look, written = []}) =>
+        ({name, identifier, outage, point, roles: roles.map(role => role.label), look, written})),
       marks: moment.marks.filter(mark => mark.point),
       links: moment.links.map(ends => ends.map(node => run.nodes[node])),
       messages: moment.flights.map(({sent, share, isOver, point, type, content, box}) =>

@@ -71,6 +71,8 @@ function readRun(bytes) {
   }
   return Object.assign(run, {
     SEND, DELIVER, DROP,
+    /** How the page calls each node. Faults and links use the names in `nodes`. */
+    shownNames: run.nodes.map((name, node) => run.scene.shownNames?.[node] ?? name),
     /** Whether the run was too large for the page to keep the text of each event. */
     lacksTexts: texts.includes(1),
     /** The events in the trail of a failure. A message is there by its sending. */

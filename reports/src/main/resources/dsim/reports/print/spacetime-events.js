@@ -88,7 +88,7 @@ function short(run, event) {
 }
 
 function sentence(run, event) {
-  const node = run.nodes[run.node[event]], kind = run.kinds[run.kind[event]], sent = run.link[event];
+  const node = run.shownNames[run.node[event]], kind = run.kinds[run.kind[event]], sent = run.link[event];
   const subject = hasOutline(run, event) ? `“${recordName(run, event)}”` : inPlainWords(run, event);
   switch (kind) {
     case 'send': return `${node} sends ${identity(run, event)}`;
@@ -196,6 +196,7 @@ function matching(run, query) {
   if (!terms.length) return null;
   const lower = names => names.map(name => name.toLowerCase());
   const nodes = lower(run.nodes), names = lower(run.names), texts = lower(run.texts);
+  const isCalled = (node, word) => nodes[node] === word || run.shownNames[node].endsWith(' ' + word);
   const isReason = new Map();
   for (let i = 0; i < run.kind.length; i++) if (run.kind[i] === run.DROP) isReason.set(run.link[i], names[run.name[i]]);
   const found = new Uint8Array(run.kind.length);
@@ -206,9 +207,9 @@ function matching(run, query) {
     found[i] = terms.every(([key, value]) => {
       switch (key) {
         case 'type': return isMessage ? names[run.name[sent]] === value : text.split('[')[0] === value;
-        case 'from': return isMessage && nodes[run.node[sent]] === value;
-        case 'to': return isMessage && nodes[run.link[sent]] === value;
-        case 'node': return nodes[run.node[sent]] === value || isMessage && nodes[run.link[sent]] === value;
+        case 'from': return isMessage && isCalled(run.node[sent], value);
+        case 'to': return isMessage && isCalled(run.link[sent], value);
+        case 'node': return isCalled(run.node[sent], value) || isMessage && isCalled(run.link[sent], value);
         case 'drop': return isMessage && (value === 'no' ? !isReason.has(sent)
             : isReason.has(sent) && (value === 'yes' || isReason.get(sent) === value));
         default: return text.includes(value) || isMessage && names[run.name[sent]].includes(value);

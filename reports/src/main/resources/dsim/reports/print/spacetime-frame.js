@@ -137,7 +137,7 @@ function framePainter(view, pen, colour, {label}) {
       if (i % every === 0) {
         pen.fillStyle = colour.ink;
         pen.textAlign = 'right';
-        let text = run.nodes[node];
+        let text = run.shownNames[node];
         while (text.length > 4 && measure(text) > left - 12) text = text.slice(0, -2) + '…';
         pen.fillText(text, left - 8, y + 4.5);
       }

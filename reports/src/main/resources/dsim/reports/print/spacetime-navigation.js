@@ -34,7 +34,7 @@ function createNavigation(view, on) {
     const roles = new Set(run.spans.filter(span => span.node).map(span => span.label));
     run.states.forEach(span => span.look = roles.has(span.label) ? 2 : 1); // a role is green on every page
     view.run = run;
-    view.left = Math.min(LEFT_MAX, Math.max(...run.nodes.slice(0, 2000).map(measure), 30) + 16);
+    view.left = Math.min(LEFT_MAX, Math.max(...run.shownNames.slice(0, 2000).map(measure), 30) + 16);
     view.hiddenNames = new Uint8Array(run.names.length);
     view.hiddenNodes = new Uint8Array(run.nodes.length);
     arrange();

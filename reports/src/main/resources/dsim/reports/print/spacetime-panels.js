@@ -60,7 +60,7 @@ function fillLegend({run, hiddenNames, hiddenNodes}, go, legend, palette) {
       stroke-dasharray="${run.dash[name].join(' ') || 'none'}"/></svg>`;
     item.append(`${run.names[name]} ${run.counts[name].toLocaleString('en')}`);
   });
-  run.nodes.forEach((name, node) => {
+  run.shownNames.forEach((name, node) => {
     if (hiddenNodes[node]) {
       make('button', legend, {type: 'button', textContent: name, title: 'show', onclick: () => {
         hiddenNodes[node] = 0;

@@ -4,13 +4,16 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
+import dsim.algorithms.lab.Terms;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.registry.Labs;
 import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.trail.Trail;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +55,7 @@ final class Scene {
     private final ImmutableList<Trail.Row> trail;
     private final Optional<Long> onsetNanos;
     private final NodeNames names;
+    private final Map<String, String> shownNames = new HashMap<>();
     private final boolean hasPrograms;
 
     Scene(SpaceTimeRecorder recorded, FinishedRun run, NodeNames names) {
@@ -60,6 +64,11 @@ final class Scene {
         this.recorded = recorded;
         this.onsetNanos = recorded.onset.of(result);
         this.names = names;
+        Terms terms = Labs.termsOf(result.scenario());
+        result.scenario().groups().stream()
+                .flatMap(group -> group.addresses().stream())
+                .limit(NODES_MAX)
+                .forEach(node -> shownNames.put(node.host(), terms.nameOf(node)));
         this.hasPrograms = result.scenario().hasPrograms();
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
@@ -156,6 +165,7 @@ final class Scene {
                                 .mapToObj(layout::place)
                                 .map(Scene::json)
                                 .toList())
+                .put("shownNames", Lists.transform(nodes, node -> shownNames.getOrDefault(node, node)))
                 .put("width", Math.round(1000 * layout.width()))
                 .put("ring", layout.hasRing() ? json(layout.middle()) : List.of())
                 .put("links", layout.links())

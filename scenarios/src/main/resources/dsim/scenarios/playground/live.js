@@ -244,8 +244,7 @@
   }
 
   function tell(result, differences) {
-    const verdict = outcome === result.outcome ? result.outcome : `${outcome} → ${result.outcome}`;
-    say(verdict.toUpperCase() + '. ');
+    say(outcome === result.outcome ? '' : `The verdict was ${outcome} before this change. `);
     if (!differences) return;
     const {changed, added, gone, first} = differences;
     const all = changed + added + gone;

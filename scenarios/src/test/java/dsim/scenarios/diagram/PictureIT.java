@@ -210,8 +210,7 @@ class PictureIT {
 
         int[] ids = {1, 8, 14, 21, 32, 38, 42, 48, 51, 56};
         for (int i = 0; i < ids.length; i++) {
-            assertEquals(
-                    List.of("n" + (i + 1)), texts(picture.get("nodes").get(i).get("written")));
+            assertEquals(List.of(), texts(picture.get("nodes").get(i).get("written")));
             assertEquals(
                     String.valueOf(ids[i]),
                     picture.get("nodes").get(i).at("/look/identifier").asString());
@@ -226,6 +225,26 @@ class PictureIT {
                 picture.at("/nodes/9/point/1").asDouble() < height
                         && height < picture.at("/nodes/8/point/1").asDouble(),
                 "between 51 and 56");
+    }
+
+    @Test
+    void showsTheDaysToEachBirthdayFromTheStart() throws Exception {
+        shell.run(
+                "run",
+                "bully",
+                "--nodes",
+                "2",
+                "--identity",
+                "40,1234567",
+                "--identity",
+                "90,4100200",
+                "--html",
+                "run.html");
+
+        JsonNode nodes = open("drawnAt(0)").get(0).get("nodes");
+
+        assertEquals("40", nodes.at("/1/identifier").asString());
+        assertEquals("90", nodes.at("/2/identifier").asString());
     }
 
     /** The members join one by one, so each was a newcomer before the ring breaks. */

@@ -103,7 +103,7 @@ public final class LiveExchange implements AdvisingObserver {
     }
 
     @Override
-    public boolean isToldByFailure(TraceEvent event) {
+    public boolean isToldByReport(TraceEvent event) {
         return contact.isDone();
     }
 

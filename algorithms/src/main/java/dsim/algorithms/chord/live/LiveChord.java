@@ -75,6 +75,11 @@ public final class LiveChord implements AdvisingObserver {
     }
 
     @Override
+    public boolean isToldByReport(TraceEvent event) {
+        return event.subject() instanceof Answered && progress.keys() == 1;
+    }
+
+    @Override
     public boolean isDone() {
         return failure.isPresent() || progress.answered() == progress.keys();
     }

@@ -50,6 +50,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     private final KeyTables keys;
     private final LookupSteps working;
     private final boolean isExercise;
+    private final MemberNames names;
     private final double circle;
     private final Set<Address> nodes;
     private final boolean hasVirtualMembers;
@@ -75,6 +76,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         this.working = new LookupSteps(config, nodes);
         this.fingers = working.fingers();
         this.isExercise = new ChordTerms(config).isExercise();
+        this.names = new ChordTerms(config).names();
         this.circle = BigInteger.ONE.shiftLeft(config.format().space().bits()).doubleValue();
         this.nodes = new HashSet<>(nodes);
         this.hasVirtualMembers = hasVirtualMembers;
@@ -133,11 +135,11 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     /** Shows a member that has a new successor. */
     private Appearance withNews(Linked member, boolean hasJoined) {
-        String name = name(member.self());
+        String name = names.of(member.self());
         return of(member)
                 .step(hasJoined ? name + " joins the ring at id " + member.self() : "")
                 .news(successor(member)
-                        .map(peer -> name + " takes " + name(peer) + " as its successor")
+                        .map(peer -> name + " takes " + names.of(peer) + " as its successor")
                         .orElse(""));
     }
 
@@ -159,8 +161,8 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                 .map(entry -> ImmutableMap.of(
                         KEY,
                         ofKey(entry.id())
-                                .step("key " + Peer.text(entry.id()) + " moves from " + name(from) + " (" + from
-                                        + ") to " + name(to) + " (" + to + "), which takes over " + entry.key())))
+                                .step("key " + Peer.text(entry.id()) + " moves from " + names.withId(from) + " to "
+                                        + names.withId(to) + ", which takes over " + entry.key())))
                 .orElse(ImmutableMap.of());
     }
 
@@ -230,14 +232,14 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         String key = "key " + Peer.text(lookup.id());
         Appearance mark = markOf(lookup, changed)
                 .news("the lookup of " + key + " goes "
-                        + route.stream().map(ChordAppearances::name).collect(Collectors.joining(" → "))
+                        + route.stream().map(names::of).collect(Collectors.joining(" → "))
                         + (lookup.owner().isPresent() ? "" : " and fails"));
         List<Appearance> hops = new ArrayList<>();
         for (int hop = 1; hop <= lookup.path().size(); hop++) {
             Peer asked = route.get(hop);
             hops.add(afterHops(mark, hop)
-                    .news("hop " + hop + " towards " + key + ": from " + name(route.get(hop - 1)) + " to " + name(asked)
-                            + " (" + asked + ")" + working.reasonForHop(route.get(hop - 1), asked, lookup)
+                    .news("hop " + hop + " towards " + key + ": from " + names.of(route.get(hop - 1)) + " to "
+                            + names.withId(asked) + working.reasonForHop(route.get(hop - 1), asked, lookup)
                             + (hop == lookup.path().size() ? reasonForEnd(asked, lookup) : "")));
         }
         changed.put(KEY, mark.stages(hops));
@@ -291,7 +293,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     private Appearance onRing(Peer member) {
         boolean isNode = place(member).equals(member.address());
-        return Appearance.of((isNode ? "id " : name(member) + ": ") + label(member.id()))
+        return Appearance.of((isNode ? "id " : member.address().name() + ": ") + label(member.id()))
                 .turn(member.id().doubleValue() / circle);
     }
 
@@ -306,9 +308,5 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
                                 .equals(member.id())
                 ? member.address()
                 : Address.of("(" + member.id() + ")", 0);
-    }
-
-    private static String name(Peer member) {
-        return member.address().name();
     }
 }

@@ -12,6 +12,7 @@ import dsim.algorithms.chord.protocol.ChordObservation.Progress;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.document.Numbers;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Describes a run in sentences. */
@@ -19,53 +20,63 @@ public final class ChordNarration {
 
     private static final int SHOWN = 3;
 
-    public static final Sentences SENTENCES = new Sentences()
-            .on(Linked.class, ChordNarration::linked)
-            .on(
-                    Fingers.class,
-                    (node, table) -> table.fingers().isEmpty()
-                            ? ""
-                            : node + " (" + table.self() + ") has fingers "
-                                    + table.fingers().stream()
-                                            .map(finger -> name(finger) + " (" + finger + ")")
-                                            .collect(Collectors.joining(", ")))
-            .on(
-                    LookedUp.class,
-                    (node, lookup) -> node + " finds that "
-                            + lookup.owner().map(ChordNarration::name).orElse("no member") + " owns "
-                            + Peer.text(lookup.id())
-                            + (lookup.path().isEmpty() ? "" : ", by asking " + names(lookup.path()))
-                            + (lookup.timeouts() == 0
-                                    ? ""
-                                    : "; " + Numbers.counted(lookup.timeouts(), "member") + " did not answer"))
-            .on(
-                    Answered.class,
-                    (node, answered) -> node + ": " + answered.request() + " " + answered.key()
-                            + (answered.keys() == 1 ? "" : " and " + Numbers.counted(answered.keys() - 1, "other"))
-                            + (answered.answer().isOk() ? result(answered) : ": the owner does not answer"))
-            .on(
-                    Progress.class,
-                    (node, progress) -> progress.keys() == 1
-                            ? ""
-                            : progress.answered() + " of " + progress.keys() + " keys are stored"
-                                    + (progress.failed() == 0 ? "" : ", but for " + progress.failed()))
-            .on(Left.class, (node, left) -> node + " (" + left.self() + ") is no longer a member")
-            .on(
-                    Joined.class,
-                    (node, joined) -> node + " (" + joined.self() + ") has joined and updated all finger tables")
-            .on(NotJoined.class, (node, none) -> node + " cannot join: " + none.reason());
+    public static final Sentences SENTENCES = new ChordNarration(MemberNames.BY_ADDRESS).sentences(host -> host);
 
-    private ChordNarration() {}
+    private final MemberNames names;
+
+    ChordNarration(MemberNames names) {
+        this.names = names;
+    }
+
+    /** The sentences, in which a function says how to call the node of an event. */
+    Sentences sentences(UnaryOperator<String> nodeNames) {
+        return new Sentences()
+                .on(Linked.class, this::linked)
+                .on(
+                        Fingers.class,
+                        (node, table) -> table.fingers().isEmpty()
+                                ? ""
+                                : names.withId(node, table.self()) + " has fingers "
+                                        + table.fingers().stream()
+                                                .map(names::withId)
+                                                .collect(Collectors.joining(", ")))
+                .on(
+                        LookedUp.class,
+                        (node, lookup) -> nodeNames.apply(node) + " finds that "
+                                + lookup.owner().map(names::of).orElse("no member") + " owns "
+                                + Peer.text(lookup.id())
+                                + (lookup.path().isEmpty() ? "" : ", by asking " + names(lookup.path()))
+                                + (lookup.timeouts() == 0
+                                        ? ""
+                                        : "; " + Numbers.counted(lookup.timeouts(), "member") + " did not answer"))
+                .on(
+                        Answered.class,
+                        (node, answered) -> nodeNames.apply(node) + ": " + answered.request() + " " + answered.key()
+                                + (answered.keys() == 1 ? "" : " and " + Numbers.counted(answered.keys() - 1, "other"))
+                                + (answered.answer().isOk() ? result(answered) : ": the owner does not answer"))
+                .on(
+                        Progress.class,
+                        (node, progress) -> progress.keys() == 1
+                                ? ""
+                                : progress.answered() + " of " + progress.keys() + " keys are stored"
+                                        + (progress.failed() == 0 ? "" : ", but for " + progress.failed()))
+                .on(Left.class, (node, left) -> names.withId(node, left.self()) + " is no longer a member")
+                .on(
+                        Joined.class,
+                        (node, joined) ->
+                                names.withId(node, joined.self()) + " has joined and updated all finger tables")
+                .on(NotJoined.class, (node, none) -> nodeNames.apply(node) + " cannot join: " + none.reason());
+    }
 
     /** The neighbours of a node, as a clause. */
-    public static String linked(String node, Linked linked) {
+    String linked(String node, Linked linked) {
         boolean isAlone = linked.predecessor().isEmpty() && linked.successors().equals(List.of(linked.self()));
-        return node + " (" + linked.self() + ") "
+        return names.withId(node, linked.self()) + " "
                 + (isAlone
                         ? "is a ring of one member"
                         : "has "
                                 + linked.predecessor()
-                                        .map(peer -> "predecessor " + name(peer))
+                                        .map(peer -> "predecessor " + names.of(peer))
                                         .orElse("no predecessor yet")
                                 + (linked.successors().equals(List.of(linked.self()))
                                         ? " and is its own successor"
@@ -83,11 +94,7 @@ public final class ChordNarration {
                 .orElse(answered.request().equals("get") ? ": there is no value" : "");
     }
 
-    private static String name(Peer peer) {
-        return peer.address().name();
-    }
-
-    private static String names(List<Peer> peers) {
-        return peers.stream().map(ChordNarration::name).collect(Collectors.joining(", "));
+    private String names(List<Peer> peers) {
+        return peers.stream().map(names::of).collect(Collectors.joining(", "));
     }
 }

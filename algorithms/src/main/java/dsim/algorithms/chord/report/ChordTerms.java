@@ -14,6 +14,10 @@ record ChordTerms(ChordConfig config) {
         return config.placement().ids().filter(ids -> ids.size() > 1).isPresent();
     }
 
+    MemberNames names() {
+        return hasGivenIds() ? MemberNames.BY_ID : MemberNames.BY_ADDRESS;
+    }
+
     /** Whether the user has given both the identifiers and the keys, so that the other requests are only samples. */
     boolean isExercise() {
         return !keys().isEmpty();

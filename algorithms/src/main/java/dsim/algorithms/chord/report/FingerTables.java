@@ -29,10 +29,12 @@ import java.util.stream.IntStream;
 final class FingerTables implements StateSink {
 
     private final ChordConfig config;
+    private final MemberNames names;
     private final Map<Peer, ImmutableList<Peer>> reported = new HashMap<>();
 
     FingerTables(ChordConfig config) {
         this.config = config;
+        this.names = new ChordTerms(config).names();
     }
 
     @Override
@@ -50,7 +52,7 @@ final class FingerTables implements StateSink {
     }
 
     Table of(Linked member) {
-        return table(member, "Finger table of " + name(member.self()), "finger");
+        return table(member, "Finger table of " + names.withId(member.self()), "finger");
     }
 
     /**
@@ -91,18 +93,17 @@ final class FingerTables implements StateSink {
                 ? Optional.empty()
                 : Optional.of(member.successors().get(place - 1))
                         .filter(before -> config.format().space().isWithin(key, before.id(), owner.id()))
-                        .map(before -> "The key lies between "
-                                + member.self().address().name() + "'s successors " + before + " and " + owner);
+                        .map(before -> "The key lies between " + names.of(member.self()) + "'s successors " + before
+                                + " and " + owner);
     }
 
     /** The same table without a title. */
-    Answer brief(Linked member, boolean isCalledById) {
+    Answer brief(Linked member) {
         return Answer.of()
-                .showing(table(member, "", "finger of " + (isCalledById ? member.self() : name(member.self()))));
-    }
-
-    private static String name(Peer member) {
-        return member.address().name() + " (" + member + ")";
+                .showing(table(
+                        member,
+                        "",
+                        "finger of " + (names == MemberNames.BY_ID ? member.self() : names.withId(member.self()))));
     }
 
     private List<FingerSpan> spans(Linked member) {
@@ -152,7 +153,7 @@ final class FingerTables implements StateSink {
                 Column.words("id", ""),
                 Column.words("", "member"),
                 Column.words("address", ""),
-                Column.words("", "address"));
+                Column.words("", names == MemberNames.BY_ID ? "" : "address"));
         for (FingerSpan span : spans(member)) {
             Peer finger = span.finger();
             String starts = IntStream.range(

@@ -3,6 +3,7 @@ package dsim.algorithms.chord.report;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment.NodeGroup;
+import dsim.algorithm.Sentences;
 import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
@@ -28,7 +29,8 @@ public final class LookupSteps implements Terms {
     private final ChordTerms terms;
     private final FingerTables fingers;
     private final Map<Peer, Linked> members = new HashMap<>();
-    private final Map<Address, Long> givenIds = new HashMap<>();
+    private final Sentences narration;
+    private final Map<String, Long> givenIds = new HashMap<>();
 
     /** The member at which each node's latest lookup began, or else its latest new member. */
     private final Map<Address, Peer> origins = new HashMap<>();
@@ -37,9 +39,10 @@ public final class LookupSteps implements Terms {
         this.config = config;
         this.terms = new ChordTerms(config);
         this.fingers = new FingerTables(config);
+        this.narration = new ChordNarration(terms.names()).sentences(this::nameOfHost);
         List<Long> ids = config.placement().ids().orElse(ImmutableList.of());
         for (int i = 0; ids.size() == nodes.size() && i < ids.size(); i++) {
-            givenIds.put(nodes.get(i), ids.get(i));
+            givenIds.put(nodes.get(i).host(), ids.get(i));
         }
     }
 
@@ -60,12 +63,18 @@ public final class LookupSteps implements Terms {
 
     @Override
     public String nameOf(Address node) {
-        return terms.isExercise() && givenIds.containsKey(node) ? "node " + givenIds.get(node) : node.host();
+        return nameOfHost(node.host());
+    }
+
+    private String nameOfHost(String host) {
+        return (terms.hasGivenIds() || terms.isExercise()) && givenIds.containsKey(host)
+                ? "node " + givenIds.get(host)
+                : host;
     }
 
     @Override
     public Optional<String> givenIdOf(Address node) {
-        return Optional.ofNullable(givenIds.get(node)).map(String::valueOf);
+        return Optional.ofNullable(givenIds.get(node.host())).map(String::valueOf);
     }
 
     @Override
@@ -83,8 +92,10 @@ public final class LookupSteps implements Terms {
         } else if (event.subject() instanceof LookedUp lookup) {
             origins.put(event.node(), lookup.self());
         }
-        if (!terms.isExercise() || !(event.subject() instanceof ChordObservation)) {
+        if (!(event.subject() instanceof ChordObservation)) {
             return Optional.empty();
+        } else if (!terms.isExercise()) {
+            return terms.hasGivenIds() ? narration.apply(event).map(List::of) : Optional.empty();
         } else if (event.subject() instanceof NotJoined failure) {
             return Optional.of(List.of(nameOf(event.node()) + " cannot join: " + failure.reason()));
         }

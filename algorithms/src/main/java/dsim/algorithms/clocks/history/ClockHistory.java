@@ -84,6 +84,11 @@ public final class ClockHistory implements TraceSink {
                 .flatMap(offset -> firstReadingNanos.map(nanos -> TraceEvent.EPOCH.plusNanos(nanos + offset)));
     }
 
+    /** When a master first read the clocks. */
+    public Optional<Long> firstReadingNanos() {
+        return firstReadingNanos;
+    }
+
     public boolean isElectedMaster(Address node) {
         return masters.holders().contains(node);
     }

@@ -87,6 +87,7 @@ public final class ClockNarration {
     public static Function<TraceEvent, Optional<String>> ofCristian() {
         ClockHistory history = new ClockHistory();
         Set<Address> connected = new HashSet<>();
+        Set<Address> explained = new HashSet<>();
         return event -> {
             history.on(event);
             Optional<String> sentence = SENTENCES.apply(event);
@@ -96,7 +97,9 @@ public final class ClockNarration {
                 long halfTrip = estimate.roundTrip().toNanos() / 2;
                 return sentence.map(text -> text + ", from T + RTT/2 = "
                         + ClockText.timeOfDay(estimate.serverClock().plusNanos(halfTrip))
-                        + (connected.contains(event.node()) ? "; the bound includes the time for connecting" : ""));
+                        + (connected.contains(event.node()) && explained.add(event.node())
+                                ? "; each bound includes the time for connecting"
+                                : ""));
             } else if (event.subject() instanceof Corrected) {
                 Optional<Exchange> used = history.estimates().fastestUsed();
                 if (used.isPresent()) {

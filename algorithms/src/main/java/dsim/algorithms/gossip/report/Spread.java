@@ -112,7 +112,7 @@ final class Spread {
                 .words("", "duplicates", peer -> String.valueOf(duplicates.count(peer)))
                 .build();
         return overlay.of(origin)
-                .news(origin.host() + "'s message has reached " + Numbers.counted(senders.size(), "peer")
+                .news(origin.host() + "'s message has reached " + Numbers.counted(senders.size(), "other peer")
                         + " so far. Peers forward only the first copy, and have stopped "
                         + Numbers.counted(duplicates.size(), "duplicate"))
                 .sketch(new Sketch.Rows(way, ImmutableList.of(0)));
