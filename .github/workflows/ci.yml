@@ -22,8 +22,12 @@ jobs:
         java: [17, 21, 25]
     runs-on: ubuntu-latest
     timeout-minutes: 45
+    defaults:
+      run:
+        working-directory: with space
     steps:
       - uses: actions/checkout@v5
+        with: {path: with space}
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

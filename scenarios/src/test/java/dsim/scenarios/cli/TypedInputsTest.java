@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,9 +151,10 @@ class TypedInputsTest {
     }
 
     @Test
-    void aChangedOldRecordOffersTheCorrectedRun() {
-        String changed = "run " + RELEASES.resolve("0.10.0/files/cristian-lab") + " --latency 100ms";
-        JsonNode old = json(changed);
+    void aChangedOldRecordOffersTheCorrectedRun() throws IOException {
+        Path saved = Files.createDirectory(directory.resolve("saved"));
+        Files.copy(RELEASES.resolve("0.10.0/files/cristian-lab/run.json"), saved.resolve("run.json"));
+        JsonNode old = json("run saved --latency 100ms");
         String offered = old.at("/next/0").asString();
         JsonNode corrected = json(offered.substring(offered.indexOf("run ")));
 
