@@ -167,6 +167,12 @@ class TypedInputsTest {
     }
 
     @Test
+    void aLookupAtTheSuccessorSaysThatItsOnlyHopIsNotCounted() {
+        assertTrue(answer("run chord --bits 5 --ids 1,4,9,20 --starter 1 --key 3")
+                .contains("hops, not counting the last hop"));
+    }
+
+    @Test
     void aChangedCurrentRecordHasNoOldBehaviour() {
         json("run cristian --out saved");
 
