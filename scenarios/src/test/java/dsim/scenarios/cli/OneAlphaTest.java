@@ -173,6 +173,22 @@ class OneAlphaTest {
     }
 
     @Test
+    void statesOneClaimForEachSize() {
+        JsonNode overlays = json("measure alpha --rules top-half --sizes 4,10,21,31 --seeds 1..1 --bootstrap 0")
+                .get("overlays");
+
+        assertEquals(List.of("4.8", "–", "3", "2 to 3"), overlays.findValuesAsString("claim"));
+    }
+
+    @Test
+    void keepsEachRowOfTheFirstTableOnOneLineInAPipe() {
+        String report = run(
+                "measure alpha --rules top-half-exclusive,uniform --sizes 4,10,11,12,13 --seeds 1..2 --bootstrap 0");
+
+        assertEquals(Set.of("no: evenly spread"), found("top-half-exclusive \\* +\\d.*(no: .*)", report));
+    }
+
+    @Test
     void sweepsTheSameAlphaForEachSize() {
         JsonNode points = json("sweep gossip-lab --nodes 5,7 --seeds 1..2").get("points");
         JsonNode overlays = json("measure alpha gossip-lab --sizes 5,7 --seeds 1..2 --bootstrap 0")

@@ -78,7 +78,7 @@ final class DeprecatedFields {
                 "degrees",
                 peersByDegree,
                 "claim",
-                fit.theory().rule().isTopHalf() ? AlphaReport.claim(fit.n()) : "–",
+                fit.theory().rule().isTopHalf() ? AlphaClaim.textFor(fit.n()) : "–",
                 "theory",
                 fit.theory().words(),
                 "fit",

@@ -17,14 +17,13 @@ import dsim.document.Facts.Fact;
 import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
-import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.GraphSource.Graphs;
 import dsim.reports.stats.PowerLawStudy;
-import dsim.reports.stats.PowerLawStudy.Finding;
-import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ final class LiveOverlay implements LiveObserver {
     }
 
     /**
-     * Asks the seeds, and fits a power law to the degrees.
+     * Asks the seeds for the degrees, which then get the same answer as a graph file.
      *
      * @param samples of the bootstrap
      */
@@ -101,23 +100,25 @@ final class LiveOverlay implements LiveObserver {
     private Document document(int samples) {
         Tally tally =
                 Tally.of(degrees.values().stream().mapToInt(Integer::intValue).toArray());
-        long unlinked = degrees.values().stream().filter(degree -> degree == 0).count();
-        Optional<PowerLawStudy> study = Optional.of(tally)
-                .filter(OverlayFits::isFitted)
-                .map(all -> PowerLawStudy.of(all, PowerLawStudy.Plan.discrete(samples, Seed.of(1))));
-        Facts facts = Facts.topLevel(facts(study, tally));
+        QuotedAlpha alpha = OwnOverlay.quoted(
+                new Graphs("live network", ImmutableList.of(tally), ImmutableList.of(), ImmutableList.of()),
+                PowerLawStudy.Plan.discrete(samples, Seed.of(1)),
+                /* isTextOnly= */ false);
+        Facts facts = Facts.topLevel(facts(alpha.fits()));
+        ImmutableList.Builder<Section> sections =
+                ImmutableList.<Section>builder().add(facts);
+        if (listsWithDegrees > 0) {
+            sections.addAll(OwnOverlay.sections(List.of(alpha), List.of())).add(OwnOverlay.data(List.of(alpha), ""));
+        }
+        sections.add(
+                distribution(tally),
+                new Paragraphs("notes", notes.isEmpty() ? "" : "Notes", ImmutableList.copyOf(notes)),
+                answer().showing(facts));
         Document report = new Document(
                 "Degrees of a live gossip network",
-                status(study),
-                (unlinked == 0
-                                ? ""
-                                : "no link at " + unlinked + " of " + Numbers.counted(degrees.size(), "peer") + "; ")
-                        + summary(study),
-                ImmutableList.of(
-                        facts,
-                        distribution(tally),
-                        new Paragraphs("notes", notes.isEmpty() ? "" : "Notes", ImmutableList.copyOf(notes)),
-                        answer().showing(facts)),
+                status(alpha),
+                summary(alpha),
+                sections.build(),
                 Optional.of(peers()),
                 ImmutableList.of());
         return lists > 0 ? report.with(Hint.VerdictWord.NO_RESULT) : report;
@@ -134,7 +135,6 @@ final class LiveOverlay implements LiveObserver {
                     "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers with --dialect degrees.");
         }
         return Answer.of(
-                "The seeds know the degrees of " + Numbers.counted(degrees.size(), "peer") + ".",
                 degreeSum() % 2 == 0
                         ? ""
                         : "These degrees are inconsistent: they add up to " + degreeSum()
@@ -158,26 +158,29 @@ final class LiveOverlay implements LiveObserver {
         return List.of();
     }
 
-    private Status status(Optional<PowerLawStudy> study) {
+    private Status status(QuotedAlpha alpha) {
         if (listsWithDegrees == 0) {
             return Status.UNREACHABLE;
         }
-        return study.map(PowerLawStudy::finding).orElse(Finding.NOT_ENOUGH_DATA) == Finding.POWER_LAW
-                        && degreeSum() % 2 == 0
+        return alpha.conclusion() == QuotedAlpha.Conclusion.POWER_LAW && degreeSum() % 2 == 0
                 ? Status.PASS
                 : Status.INCONCLUSIVE;
     }
 
-    private String summary(Optional<PowerLawStudy> study) {
-        if (lists == 0) {
-            return "no seed answers";
+    private String summary(QuotedAlpha alpha) {
+        if (listsWithDegrees == 0) {
+            return lists == 0 ? "no seed answers" : "the seeds answer, but no seed has sent degrees";
         }
-        return listsWithDegrees == 0
-                ? "the seeds answer, but no seed has sent degrees"
-                : study.map(PowerLawStudy::verdict).orElse("too few different degrees for a fit");
+        long unlinked = degrees.values().stream().filter(degree -> degree == 0).count();
+        return (unlinked == 0 ? "" : "no link at " + unlinked + " of " + Numbers.counted(degrees.size(), "peer") + "; ")
+                + (status(alpha) == Status.PASS
+                        ? "the degrees follow a power law"
+                        : "the degrees do not confirm a power law");
     }
 
-    private ImmutableList<Fact> facts(Optional<PowerLawStudy> study, Tally tally) {
+    /** The fits are only in JSON, where {@code alpha} and {@code p} always describe the discrete fit. */
+    private ImmutableList<Fact> facts(OverlayFits fits) {
+        Optional<PowerLawStudy> study = fits.pooled();
         ImmutableList.Builder<Fact> facts = ImmutableList.<Fact>builder()
                 .add(new Fact("seeds", "seeds", listsWithDegrees + " of " + seeds.size() + " sent degrees"))
                 .add(new Fact("hasReceived", "", lists > 0))
@@ -185,14 +188,13 @@ final class LiveOverlay implements LiveObserver {
                 .add(Facts.fact("links", degreeSum() / 2));
         study.ifPresent(found -> facts.add(new Fact(
                 "alpha",
-                "alpha",
+                "",
                 found.interval()
                         .<Value>map(
                                 interval -> new Value.Estimate(found.fit().alpha(), interval.low(), interval.high()))
                         .orElseGet(() -> Value.of(found.fit().alpha(), 2)))));
-        study.flatMap(PowerLawStudy::bootstrap).ifPresent(test -> facts.add(Facts.fact("p", Value.of(test.p(), 2))));
-        PowerLawFit.usual(Scale.CONTINUOUS, tally)
-                .ifPresent(fit -> facts.add(new Fact("alphaUsual", "usual fit", Value.of(fit.alpha(), 2))));
+        study.flatMap(PowerLawStudy::bootstrap).ifPresent(test -> facts.add(new Fact("p", "", Value.of(test.p(), 2))));
+        fits.usualAlpha().ifPresent(usual -> facts.add(new Fact("alphaUsual", "", Value.of(usual, 2))));
         return facts.build();
     }
 

@@ -36,26 +36,33 @@ final class OwnOverlay {
         List<QuotedAlpha> rows =
                 bySize.stream().map(graphs -> quoted(graphs, plan, isTextOnly)).toList();
         QuotedAlpha largest = rows.get(rows.size() - 1);
+        List<String> remarks =
+                bySize.stream().flatMap(graphs -> graphs.remarks().stream()).toList();
+        return new Document(
+                "Exponent of the overlay of " + largest.name(),
+                Status.NONE,
+                "",
+                sections(rows, remarks),
+                Optional.of(data(rows, "Overlays")),
+                ImmutableList.of());
+    }
+
+    /** The answer, the chart and the tables for some overlays, the smallest first. */
+    static ImmutableList<Section> sections(List<QuotedAlpha> rows, List<String> remarks) {
+        QuotedAlpha largest = rows.get(rows.size() - 1);
         ImmutableList<String> sentences = Stream.concat(
-                        Stream.of(AlphaAnswer.sentence("This network", largest)),
-                        bySize.stream().flatMap(graphs -> graphs.remarks().stream()))
+                        Stream.of(AlphaAnswer.sentence("This network", largest)), remarks.stream())
                 .distinct()
                 .collect(toImmutableList());
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(
                 new Answer(sentences, ImmutableList.of(AlphaTable.of(rows, "overlay", Fold.NEVER))).leadingWith(1));
         DegreeChart.of(largest).ifPresent(sections::add);
-        sections.add(AlphaTable.of(rows, "overlay", ""), Fold.MARK, otherFits(rows));
-        return new Document(
-                "Exponent of the overlay of " + largest.name(),
-                Status.NONE,
-                "",
-                sections.build(),
-                Optional.of(data(rows)),
-                ImmutableList.of());
+        return sections.add(AlphaTable.of(rows, "overlay", ""), Fold.MARK, otherFits(rows))
+                .build();
     }
 
-    private static QuotedAlpha quoted(Graphs graphs, PowerLawStudy.Plan plan, boolean isTextOnly) {
+    static QuotedAlpha quoted(Graphs graphs, PowerLawStudy.Plan plan, boolean isTextOnly) {
         boolean isEven = graphs.degrees().stream().allMatch(QuotedFit::isEven);
         OverlayFits fits = OverlayFits.of(
                 graphs.degrees(), isEven ? OverlayFits.Shape.EVEN : OverlayFits.Shape.OPEN, plan, isTextOnly);
@@ -77,8 +84,8 @@ final class OwnOverlay {
                 .build();
     }
 
-    private static Table data(List<QuotedAlpha> rows) {
-        return COLUMNS.data(Table.of("overlays", "Overlays", rows)
+    static Table data(List<QuotedAlpha> rows, String title) {
+        return COLUMNS.data(Table.of("overlays", title, rows)
                         .numbers("peers", "N", row -> row.fits().peers())
                         .numbers("overlays", "overlays", row -> row.fits().overlays())
                         .numbers("edges", "edges", row -> row.fits().edges()))
