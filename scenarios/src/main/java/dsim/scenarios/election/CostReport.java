@@ -18,8 +18,10 @@ import dsim.reports.stats.Summary;
 import dsim.reports.wording.Fold;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
 /** The tables and the chart of the study. */
@@ -88,14 +90,26 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 .numbers("", "time", row -> row.seconds().map(Numbers::seconds));
         if (wording().isComparable()) {
             table.numbers("", "Bully", CostRow::bully).numbers("", "ring", CostRow::ring);
+        } else if (wording().hasTwoCounts()) {
+            table.numbers("", "with all types", CostReport::ofAllTypes);
         }
         return table.build();
     }
 
     private Table byType(String key) {
         Table.Columns<CostRow> table = table(key, "Median messages of each type");
-        types().forEach(type -> table.numbers("", type, row -> medianOf(type, row)));
+        Set<String> types = new LinkedHashSet<>(types());
+        rows.forEach(row -> types.addAll(row.typesExcludedByName()));
+        for (String type : types) {
+            ToDoubleFunction<ElectionCount> sent = count ->
+                    count.counted().count(type) + count.excludedByName().count(type);
+            table.numbers("", type, row -> messages(row.median(sent)));
+        }
         return table.build();
+    }
+
+    private static Value ofAllTypes(CostRow row) {
+        return messages(row.median(ElectionCount::messagesOfAllTypes));
     }
 
     private static Value medianOf(String type, CostRow row) {
@@ -122,6 +136,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 .numbers("messages", "", row -> messages(row.messages().map(Summary::median)))
                 .numbers("messagesMin", "", row -> messages(row.messages().map(Summary::min)))
                 .numbers("messagesMax", "", row -> messages(row.messages().map(Summary::max)))
+                .numbers("messagesOfAllTypes", "", CostReport::ofAllTypes)
                 .numbers("seconds", "", row -> row.seconds().map(seconds -> Value.of(seconds, 3)))
                 .numbers("bully", "", CostRow::bully)
                 .numbers("ring", "", CostRow::ring);

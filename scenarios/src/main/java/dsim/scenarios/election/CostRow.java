@@ -36,6 +36,20 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
                 .toList();
     }
 
+    /** The node that has started every finished election alone. */
+    Optional<String> starter() {
+        List<Optional<String>> starters =
+                finished().stream().map(ElectionCount::starter).distinct().toList();
+        return starters.size() == 1 ? starters.get(0) : Optional.empty();
+    }
+
+    List<String> typesExcludedByName() {
+        return finished().stream()
+                .flatMap(count -> count.excludedByName().elementSet().stream())
+                .distinct()
+                .toList();
+    }
+
     Optional<Summary> messages() {
         return summary(ElectionCount::messages);
     }

@@ -55,6 +55,7 @@ final class ElectionCounter {
     private final SharedAggregates shared;
     private final RoleTracker leaders;
     private final Condition agreed;
+    private final CountingRule rule;
     private final Predicate<TraceEvent> isOfElection;
 
     private final Optional<Duration> writtenEnd;
@@ -66,6 +67,11 @@ final class ElectionCounter {
     private final Set<Address> live = new HashSet<>();
     private final Multiset<String> counted = LinkedHashMultiset.create();
     private final Multiset<String> others = LinkedHashMultiset.create();
+    private final Multiset<String> excludedByName = LinkedHashMultiset.create();
+
+    /** These messages join {@link #excludedByName} only if another counted message follows. */
+    private final Multiset<String> excludedSinceLastCounted = LinkedHashMultiset.create();
+
     private final Set<Address> crashedLeaders = new HashSet<>();
     private int leadersAtCrash;
     private int participants;
@@ -120,7 +126,8 @@ final class ElectionCounter {
         this.leaders = shared.of(electors.role().tracker());
         this.agreed =
                 electors.agreement().map(check -> condition(check, scenario)).orElseGet(this::oneLeader);
-        this.isOfElection = CountingRule.of(electors).filter(electors, shared);
+        this.rule = CountingRule.of(electors);
+        this.isOfElection = rule.filter(electors, shared);
     }
 
     private <C extends Record> Condition condition(Check<C> check, Scenario scenario) {
@@ -219,6 +226,8 @@ final class ElectionCounter {
             begin();
             counted.clear();
             others.clear();
+            excludedByName.clear();
+            excludedSinceLastCounted.clear();
             traffic.forgetRoutes();
         } else if (!crashedLeaders.isEmpty()
                 && nowNanos == beginNanos
@@ -240,7 +249,11 @@ final class ElectionCounter {
                 onElectionMessage(event);
             }
             if (!copies.isFurtherCopy(event)) {
-                (counts ? counted : others).add(MessageTypes.nameOf(event.subject()));
+                String type = MessageTypes.nameOf(event.subject());
+                (counts ? counted : others).add(type);
+                if (!counts && rule.excludesByName(event) && nodes.contains(event.node())) {
+                    excludedSinceLastCounted.add(type);
+                }
             }
         }
     }
@@ -251,6 +264,8 @@ final class ElectionCounter {
         }
         hasSeveralElections |= hasNewOccasion || isOver();
         hasRecognizedMessage = true;
+        excludedByName.addAll(excludedSinceLastCounted);
+        excludedSinceLastCounted.clear();
         lastSendNanos = nowNanos;
         quietSinceNanos = OptionalLong.empty();
         traffic.onElectionMessage(send);
@@ -363,6 +378,8 @@ final class ElectionCounter {
                 participants,
                 ImmutableMultiset.copyOf(counted),
                 ImmutableMultiset.copyOf(others),
+                ImmutableMultiset.copyOf(excludedByName),
+                traffic.onlyStarter(),
                 secondsToAgree,
                 isAgreed() ? Optional.empty() : Optional.of(objection()),
                 ending,

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -45,7 +46,16 @@ final class ElectionTraffic implements TraceSink {
     /** The nodes that are paused or have no power. A message to these nodes may neither arrive nor fail. */
     private final Set<String> silent = new HashSet<>();
 
+    /** The nodes that have received an election message. */
+    private final Set<String> reached = new HashSet<>();
+
+    /** The nodes that have sent an election message before they received one. */
+    private final Set<String> starters = new HashSet<>();
+
     void onElectionMessage(TraceEvent send) {
+        if (!reached.contains(send.node().host())) {
+            starters.add(send.node().host());
+        }
         Message message = new Message(send.message(), send.peer().host());
         underWay.add(message);
         justSent.add(message);
@@ -62,8 +72,11 @@ final class ElectionTraffic implements TraceSink {
                     underWay.add(original);
                 }
             }
-            case DELIVER ->
-                underWay.remove(new Message(event.message(), event.node().host()));
+            case DELIVER -> {
+                if (underWay.remove(new Message(event.message(), event.node().host()))) {
+                    reached.add(event.node().host());
+                }
+            }
             case DROP ->
                 underWay.remove(new Message(event.message(), event.peer().host()));
             case PAUSE -> silent.add(event.node().host());
@@ -121,6 +134,12 @@ final class ElectionTraffic implements TraceSink {
 
     void forgetRoutes() {
         receivers.clear();
+        reached.clear();
+        starters.clear();
+    }
+
+    Optional<String> onlyStarter() {
+        return starters.size() == 1 ? starters.stream().findFirst() : Optional.empty();
     }
 
     /**

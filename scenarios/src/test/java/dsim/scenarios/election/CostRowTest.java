@@ -17,6 +17,8 @@ class CostRowTest {
                 live,
                 ImmutableMultiset.of(),
                 ImmutableMultiset.of(),
+                ImmutableMultiset.of(),
+                Optional.empty(),
                 secondsToAgree,
                 objection,
                 objection.isEmpty() ? ElectionCount.Completion.FINISHED : ElectionCount.Completion.ENDLESS,

@@ -189,17 +189,23 @@ class CostStudyTest {
                 column(study("bully-leader-crash --loss 0% --crash p1@6s --sizes 6 --seeds 1"), "messages"));
     }
 
+    /** The two laps take 160 ms, and begin at 1 s. */
     @ParameterizedTest
-    @CsvSource({
-        "ring --set stop.when= --set stop.at=1105ms --set expect=[] --sizes 8, the run ended before",
-        "election-under-loss --loss 0% --latency 1ms..7ms --probe-every 50ms --sizes 3, never stopped electing"
-    })
-    void leavesAnUnfinishedElectionOutOfTheMedian(String arguments, String reason) {
-        JsonNode report = study(arguments + " --seeds 1");
+    @CsvSource({"1005ms", "1105ms", "1155ms", "1500ms"})
+    void countsAnElectionThatFinishesAfterTheWrittenEnd(String end) {
+        JsonNode report = study("ring --set stop.when= --set expect=[] --sizes 8 --seeds 1 --set stop.at=" + end);
+
+        assertEquals(2 * 8, report.at("/sizes/0/messages").asInt());
+    }
+
+    @Test
+    void leavesAnUnfinishedElectionOutOfTheMedian() {
+        JsonNode report =
+                study("election-under-loss --loss 0% --latency 1ms..7ms --probe-every 50ms --sizes 3 --seeds 1");
 
         assertEquals(0, report.at("/runs/0/finished").asInt());
         assertTrue(report.at("/sizes/0/messages").isNull());
-        assertTrue(report.toString().contains(reason), report.toString());
+        assertTrue(report.toString().contains("never stopped electing"), report.toString());
     }
 
     /** The last node learns the leader after 15 hops of 10 ms. */

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -39,6 +39,8 @@ class OwnActorTest {
         record Election() implements Usual {}
 
         record Ping() implements Usual {}
+
+        record Pulse() implements Usual, Routine {}
     }
 
     sealed interface Unusual {
@@ -97,19 +99,21 @@ class OwnActorTest {
                 .build();
     }
 
-    @AlgorithmProvider.Names({"usual", "unusual"})
+    @AlgorithmProvider.Names({"usual", "marked", "unusual"})
     public static final class Heirs implements AlgorithmProvider {
         @Override
         public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
             return ImmutableList.of(
                     algorithm("usual", Usual.class, new Usual.Election(), new Usual.Ping()),
+                    algorithm("marked", Usual.class, new Usual.Election(), new Usual.Pulse()),
                     algorithm("unusual", Unusual.class, new Unusual.Crown(), new Unusual.Beat()));
         }
     }
 
+    /** Only its name excludes a Ping. The seventh Ping comes after the last counted message. */
     @ParameterizedTest
-    @ValueSource(strings = {"usual", "unusual"})
-    void countsTheClaimsButNoHeartbeats(String name, @TempDir Path directory) throws IOException {
+    @CsvSource({"usual, 13", "marked, 7", "unusual, 7"})
+    void countsTheClaimsButNoHeartbeats(String name, int ofAllTypes, @TempDir Path directory) throws IOException {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.writeString(services.resolve(AlgorithmProvider.class.getName()), Heirs.class.getName());
         Files.writeString(
@@ -130,6 +134,11 @@ class OwnActorTest {
         said.assertSays(ExitCode.OK);
         JsonNode row = new ObjectMapper().readTree(said.out()).at("/sizes/0");
         assertEquals(6 + 1, row.get("messages").asInt());
+        assertEquals(ofAllTypes, row.get("messagesOfAllTypes").asInt());
+        String conclusion =
+                new ObjectMapper().readTree(said.out()).at("/answer/0").asString();
+        assertEquals(name.equals("usual"), conclusion.contains("or 13 with Ping"), conclusion);
+        assertEquals(name.equals("unusual"), conclusion.contains("Bully"), conclusion);
         assertEquals(20 - 13, row.get("seconds").asDouble());
     }
 }
