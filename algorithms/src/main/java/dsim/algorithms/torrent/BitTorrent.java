@@ -19,6 +19,8 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment.NodeGroup;
+import dsim.algorithm.MetricDefinition;
+import dsim.algorithm.SharedAggregates;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tolerance;
 import dsim.algorithm.Tool;
@@ -51,8 +53,10 @@ import dsim.algorithms.torrent.report.UploadLimits;
 import dsim.algorithms.torrent.study.DistributionStudy;
 import dsim.algorithms.torrent.wire.FileTransport;
 import dsim.algorithms.torrent.wire.TorrentTransport;
+import dsim.check.Metric;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,11 +202,11 @@ public final class BitTorrent implements AlgorithmProvider {
                         run -> new LowerBound(distribution.apply(run.groups())),
                         Trait.INVARIANT,
                         Trait.NEEDS_NETWORK)
-                .metric(DOWNLOADS.metric(
+                .metric(new MetricDefinition(
                         "distribution.time",
+                        "time until the last finished download; nodes that lack the file do not count. Each group has a part",
                         SECONDS,
-                        "time until the last finished download; nodes that lack the file do not count",
-                        Downloads::distributionTime))
+                        BitTorrent::distributionTime))
                 .metric(DOWNLOADS.metric(
                         "download.time",
                         SECONDS,
@@ -234,6 +238,18 @@ public final class BitTorrent implements AlgorithmProvider {
                                 distribution.apply(run.groups(config)),
                                 run.of(DOWNLOADS),
                                 Speedup.appliesTo(run)));
+    }
+
+    private static Metric distributionTime(SharedAggregates run) {
+        List<Distribution.Party> parties = new ArrayList<>();
+        for (NodeGroup<FileTransfer.Config> group : run.groups(FileTransfer.Config.class)) {
+            parties.addAll(Distribution.ofServer(List.of(group)).parties());
+        }
+        for (NodeGroup<SwarmConfig> group : run.groups(SwarmConfig.class)) {
+            parties.addAll(Distribution.ofSwarm(List.of(group)).parties());
+        }
+        Downloads downloads = run.of(DOWNLOADS);
+        return Metric.of(() -> downloads.distributionTime(parties));
     }
 
     private static String requestInWords(TrackerMessage request) {

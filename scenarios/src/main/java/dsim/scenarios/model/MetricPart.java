@@ -38,7 +38,7 @@ public record MetricPart(MetricDefinition whole, String part) implements Functio
         public Measurement measurement() {
             Measurement all = whole.measurement();
             Double value = all.parts().get(part);
-            return value == null ? Measurement.NONE : Measurement.of(all.samples(), value);
+            return value == null || value.isNaN() ? Measurement.NONE : Measurement.of(all.samples(), value);
         }
 
         @Override

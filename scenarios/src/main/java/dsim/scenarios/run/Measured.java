@@ -33,4 +33,22 @@ public record Measured(
         Measurement now = metric.measurement();
         return new Measured(unit, now.samples(), now.value(), now.isParted(), now.parts());
     }
+
+    /**
+     * This metric under its name. A metric that is not {@link #isParted} is a plain number in JSON, so any parts of it
+     * become metrics of their own, such as {@code distribution.time.peer}. A part that is NaN has no value.
+     */
+    ImmutableMap<String, Measured> byName(String name) {
+        if (isParted || parts.isEmpty()) {
+            return ImmutableMap.of(name, this);
+        }
+        ImmutableMap.Builder<String, Measured> all = ImmutableMap.builder();
+        parts.forEach((part, number) ->
+                all.put(name + "." + part, plain(number.isNaN() ? OptionalDouble.empty() : OptionalDouble.of(number))));
+        return all.put(name, plain(value)).buildOrThrow();
+    }
+
+    private Measured plain(OptionalDouble number) {
+        return new Measured(unit, number.isPresent() ? samples : 0, number, false, ImmutableMap.of());
+    }
 }

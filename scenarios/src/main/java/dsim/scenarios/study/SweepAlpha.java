@@ -1,15 +1,17 @@
 package dsim.scenarios.study;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.document.Numbers;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.scenarios.study.SweepReport.Point;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The exponent α in a sweep of a gossip network, with its caveats. */
 final class SweepAlpha {
@@ -20,17 +22,26 @@ final class SweepAlpha {
 
     private SweepAlpha() {}
 
-    /** Adds α after the first metric if the overlay's size varies, because that is the lab's own experiment. */
-    static ImmutableList<String> addedTo(ImmutableList<String> metrics, List<Point> points) {
-        boolean variesSize = points.get(0).point().values().keySet().stream().anyMatch(path -> path.endsWith(".count"));
-        if (!variesSize || points.stream().noneMatch(point -> point.values().containsKey(METRIC))) {
+    /**
+     * Adds α after the first metric if the sweep is about the overlay's size, because that is the lab's own experiment.
+     * The quoted α always comes before the other fits.
+     *
+     * @param overridden the paths that the command line sets for all points
+     */
+    static List<String> addedTo(List<String> metrics, List<Point> points, List<String> overridden) {
+        if (points.stream().noneMatch(point -> point.values().containsKey(QUOTED))) {
             return metrics;
         }
-        return ImmutableSet.<String>builder()
-                .add(metrics.get(0), METRIC)
-                .addAll(metrics)
-                .build()
-                .asList();
+        Set<String> varied = points.get(0).point().values().keySet();
+        List<String> all = new ArrayList<>(metrics);
+        if ((varied.isEmpty() ? overridden : varied).stream().anyMatch(path -> path.endsWith(".count"))) {
+            all.add(1, QUOTED);
+            all.add(METRIC);
+        }
+        return all.stream()
+                .flatMap(metric -> EXPONENTS.contains(metric) ? Stream.of(QUOTED, metric) : Stream.of(metric))
+                .distinct()
+                .toList();
     }
 
     /** Names the fit of each α among the metrics, and warns of few peers; empty if no α is shown. */
@@ -49,7 +60,7 @@ final class SweepAlpha {
                         ? (isOnlyOne ? ", and is" : ". Each α is") + " unreliable with fewer than "
                                 + PowerLawStudy.TAIL_MIN + " peers"
                         : "")
-                + ". To test for a power law, give the scenario to 'dsim measure alpha'.";
+                + ". A sweep shows the mean α. For the median and a test for a power law, give the scenario to 'dsim measure alpha'.";
     }
 
     /** A run's quoted α equals its usual α exactly if the usual fit has stood in for the discrete fit. */

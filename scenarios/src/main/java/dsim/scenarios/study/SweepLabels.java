@@ -17,9 +17,12 @@ final class SweepLabels {
         this.hasOneGroup = plan.points().get(0).scenario().groups().size() == 1;
     }
 
-    /** Such as "election messages" for {@code election.messages}. */
+    /**
+     * Such as "election messages" for {@code election.messages}, or "peer time" for a part of the distribution time.
+     */
     static String metric(String name) {
-        return name.replace('.', ' ');
+        String ofGroup = ShownMetrics.DISTRIBUTION_TIME + ".";
+        return name.startsWith(ofGroup) ? name.substring(ofGroup.length()) + " time" : name.replace('.', ' ');
     }
 
     /** Such as "number of nodes" for {@code nodes.p.count}. The group is named only if there are several. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -159,12 +160,30 @@ public final class Downloads implements MessageSink {
                 .toList();
     }
 
-    /** When the last node so far had the whole file, in seconds since the run began. */
-    public Measurement distributionTime() {
+    /**
+     * When the last node so far had the whole file, in seconds since the run began. Each group that needs the file has
+     * a part, which is NaN while one of the group's running nodes lacks the file.
+     */
+    public Measurement distributionTime(List<Distribution.Party> parties) {
+        ImmutableMap<String, Double> parts = parties.stream()
+                .filter(party -> !party.hasFile())
+                .collect(ImmutableMap.toImmutableMap(Distribution.Party::name, party -> timeOf(party.nodes())));
         long complete = members.values().stream().filter(Member::isComplete).count();
         return complete == 0
-                ? Measurement.NONE
-                : Measurement.of(complete, lastCompletedAt / NANOS).without(unfinished);
+                ? new Measurement(0, OptionalDouble.empty(), /* isParted= */ false, parts)
+                : new Measurement(complete, OptionalDouble.of(lastCompletedAt / NANOS), /* isParted= */ false, parts)
+                        .without(unfinished);
+    }
+
+    private double timeOf(List<Address> group) {
+        if (group.stream().anyMatch(unfinished::contains)) {
+            return Double.NaN;
+        }
+        return members(group).stream()
+                .filter(Member::isComplete)
+                .mapToDouble(member -> member.completedAt / NANOS)
+                .max()
+                .orElse(Double.NaN);
     }
 
     /** The number of nodes that have received the whole file. */
