@@ -26,7 +26,8 @@ final class Fitting {
                 : Optional.empty();
         Request pinned = asked.with(pinsInLengthenedRecord(asked));
         Request lengthened = afterFaults.map(end -> withMovedEnd(pinned, end)).orElse(pinned);
-        return withMarks(withRoomBeforeCut(lengthened));
+        Request withRoom = withRoomBeforeCut(lengthened);
+        return withMarks(withRoom.with(CoordinatorCrash.edits(withRoom)));
     }
 
     /** New random faults in a saved run get the window that they would have had before dsim lengthened that run. */

@@ -142,6 +142,11 @@ public record Origin(
         return new Build("0.17.0", "").isLaterThan(build);
     }
 
+    /** Whether the file is of a release in which the textbook's Bully could crash a follower, or ask a dead starter. */
+    public boolean predatesFittedCoordinators() {
+        return new Build("0.18.0", "").isLaterThan(build);
+    }
+
     /** Whether the file is of a release in which live runs ignored the offsets of a scenario's clocks. */
     public boolean predatesLiveOffsets() {
         return revisions.getOrDefault("dsim", 0) <= WITHOUT_LIVE_OFFSETS;

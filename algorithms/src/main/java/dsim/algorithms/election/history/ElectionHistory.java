@@ -215,6 +215,7 @@ public final class ElectionHistory implements TraceSink {
         before.ifPresent(ended -> ended.untilNanos = event.timeNanos());
         ObservedElection election = new ObservedElection(event.timeNanos(), event.node(), reason, occasion);
         election.starters.add(event.node());
+        election.beganAsReaction = isReaction;
         election.members.putAll(members);
         election.dead.addAll(dead);
         election.order = order;

@@ -66,6 +66,9 @@ public final class ObservedElection {
     long longestDelayNanos;
     boolean isDisturbed;
 
+    /** Whether the first node has only reacted to a message, for example from another program. */
+    boolean beganAsReaction;
+
     /** In a false alarm, whether the leader has given up its role to take part. */
     boolean hasLeaderSteppedDown;
 
@@ -196,6 +199,11 @@ public final class ObservedElection {
     /** The number of nodes that started it by themselves. */
     public int starters() {
         return starters.size();
+    }
+
+    /** The node that has started it, if no other node has started by itself. */
+    public Optional<Address> onlyStarter() {
+        return starters.size() == 1 && !beganAsReaction ? Optional.of(firstNode) : Optional.empty();
     }
 
     /** The number of elections that single nodes held in it. */
