@@ -25,9 +25,8 @@ import org.jspecify.annotations.Nullable;
  * the name, identity, address, port or number of a node.
  *
  * <p>A link counts only while both of its peers are running. A paused node counts as running, but a program that has
- * exited does not. If either peer reports {@code unlink}, the link is removed. When a program restarts, dsim forgets
- * the links that it had reported. A late {@code unlink} of its earlier port or identity does not remove a link that was
- * reported since.
+ * exited does not. When a program restarts, dsim forgets the links that it had reported. A late {@code unlink} of its
+ * earlier port or identity does not remove a link that was reported since.
  */
 final class LinkReports {
 
@@ -103,7 +102,10 @@ final class LinkReports {
         }
     }
 
-    /** Removes a link, whichever end has reported it. Returns whether the value was understood. */
+    /**
+     * Reports an {@code unlink}, after which both ends may report the link anew. Returns whether the value was
+     * understood.
+     */
     boolean unlink(ProgramNode node, Machine machine, String value) {
         boolean wasUnknown = unknown.remove(node.name(), value);
         Optional<String> other = find(node, machine.host(), value);

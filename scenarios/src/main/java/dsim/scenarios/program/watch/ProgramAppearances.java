@@ -1,7 +1,6 @@
 package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
@@ -15,7 +14,6 @@ import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +26,6 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
     /** The known facts about one process. */
     private static final class Facts {
         private final List<String> locks = new ArrayList<>();
-        private final Set<String> neighbours = new LinkedHashSet<>();
         private String shown = "";
         private String decision = "";
         private String delivery = "";
@@ -39,6 +36,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
 
     private final Map<Address, Facts> programs = new LinkedHashMap<>();
     private final Set<Address> stopped = new HashSet<>();
+    private final ReportedLinks links = new ReportedLinks();
     private final LeaderReadings leaders;
 
     ProgramAppearances(Deployment<ProgramSettings> run) {
@@ -55,6 +53,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         Address node = event.node();
         if (event.kind() == TraceEvent.Kind.CRASH && programs.containsKey(node)) {
             programs.put(node, new Facts());
+            links.forget(node.host());
         }
         if (event.kind() == TraceEvent.Kind.CRASH || event.kind() == TraceEvent.Kind.PAUSE) {
             stopped.add(node);
@@ -62,11 +61,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
             stopped.remove(node);
         }
         Facts own = programs.get(node);
-        if (event.subject() instanceof ProgramObservation.Unlinked link) {
-            Maps.filterKeys(programs, other -> other.host().equals(link.node()))
-                    .values()
-                    .forEach(other -> other.neighbours.remove(node.host()));
-        }
+        links.on(event);
         String news = own == null ? "" : learn(own, event.subject());
         Map<Address, Appearance> all = new LinkedHashMap<>();
         programs.forEach((each, facts) ->
@@ -100,10 +95,6 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         } else if (observation instanceof Property.Released released) {
             facts.locks.remove(released.lock());
             return " has " + observation;
-        } else if (observation instanceof ProgramObservation.Linked link) {
-            facts.neighbours.add(link.node());
-        } else if (observation instanceof ProgramObservation.Unlinked link) {
-            facts.neighbours.remove(link.node());
         } else if (observation instanceof ProgramObservation.Unsynced) {
             return " " + observation;
         } else if (observation instanceof ProgramObservation.Raised) {
@@ -129,7 +120,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
                 new ArrayList<>(List.of(following, holding, facts.decision, facts.delivery, facts.state, facts.end));
         parts.removeIf(String::isEmpty);
         Appearance plain = Appearance.of(facts.shown.isEmpty() ? String.join(", ", parts) : facts.shown)
-                .links(facts.neighbours.stream()
+                .links(links.neighboursOf(node.host()).stream()
                         .map(host -> Address.of(host, 0))
                         .toList());
         Appearance appearance = leader.map(plain::pointer).orElse(plain).share(holding.isEmpty() ? 0 : 1);

@@ -77,6 +77,9 @@ final class ProgramDeaths implements StateSink {
     private final ProgramOverlay overlay;
     private final boolean hasLinkRule;
 
+    /** The links that neither end has given up. Only such a link obliges a peer to report a crash. */
+    private final ReportedLinks watchedLinks = new ReportedLinks();
+
     /** The nodes with a rule for {@code unlink}. */
     private final Set<String> reporters = new LinkedHashSet<>();
 
@@ -103,6 +106,10 @@ final class ProgramDeaths implements StateSink {
     @Override
     public void on(TraceEvent event) {
         String node = event.node().host();
+        watchedLinks.on(event);
+        if (event.subject() instanceof ProgramObservation.Unlinked link) {
+            watchedLinks.withdraw(link.node(), node);
+        }
         if (event.kind() == TraceEvent.Kind.START) {
             running.add(node);
             lastCrashOf(node).ifPresent(crash -> crash.restartNanos = event.timeNanos());
@@ -139,7 +146,7 @@ final class ProgramDeaths implements StateSink {
         if (isPeer) {
             Crash crash = new Crash(node, nowNanos);
             running.stream()
-                    .filter(other -> hasLinkRule ? overlay.areLinked(node, other) : reporters.contains(other))
+                    .filter(other -> hasLinkRule ? watchedLinks.areLinked(node, other) : reporters.contains(other))
                     .forEach(crash.watchers::add);
             crashes.add(crash);
             lastCrashes.put(node, crash);

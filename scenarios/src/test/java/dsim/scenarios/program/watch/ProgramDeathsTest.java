@@ -78,6 +78,17 @@ class ProgramDeathsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"p1", "p2"})
+    void nobodyHasToReportACrashAfterAnEviction(String crashed) throws IOException {
+        RunResult result = transcripts.run(
+                "add 2, drop 2 / add 1",
+                "watch: [" + LINK + ", " + UNLINK + "]",
+                "faults: [{at: 5s, crash: " + crashed + "}], expect: [" + CHECKS + "]");
+
+        assertThat(statuses(result)).containsExactly(Status.VACUOUS, Status.PASS, Status.FAIL);
+    }
+
+    @ParameterizedTest
     @CsvSource({"66, PASS", "68, FAIL"})
     void aReportMeansTheCrashOnlyInTheMinuteAfterTheRestart(int second, Status noFalse) throws IOException {
         RunResult result = transcripts.run("add 2 & @ " + second + " & drop 2 / -", """

@@ -70,6 +70,10 @@ class ProgramOverlayTest {
         - / add 1                   | ``                           | 1
         -, drop 2 / add 1           | ``                           | 0
         -, drop 2 / add 1, -, add 1 | ``                           | 1
+        add 2, drop 2 / add 1       | ``                           | 1
+        add 2, drop 2, drop 2 / add 1 | ``                         | 1
+        add 2, drop 2 / add 1, drop 1 | ``                         | 0
+        add 2, drop 2 / -           | ``                           | 0
         - / add 1, exit 0           | ``                           | 0
         - / add 1                   | {at: 5s, crash: p2}          | 0
         - / add 1                   | {at: 5s, for: 1s, crash: p2} | 0
