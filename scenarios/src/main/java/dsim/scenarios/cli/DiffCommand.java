@@ -86,11 +86,11 @@ final class DiffCommand implements Callable<Integer> {
         if (names.size() > 1) {
             return RunDiff.of(resolver, options.shortForms(console, a).single(console), changed);
         } else if (!shortForms.settings().isEmpty()) {
-            return RunDiff.ofChange(resolver, a, changed);
+            return RunDiff.ofChange(resolver, options.withoutShortForms(console, a), changed);
         } else if (change.isEmpty() && !a.edits().isEmpty()) {
             console.report(
                     "--set changes both sides, so the run is compared with itself. To change one side, use --change");
         }
-        return RunDiff.of(resolver, a, changed);
+        return RunDiff.of(resolver, options.withoutShortForms(console, a), changed);
     }
 }

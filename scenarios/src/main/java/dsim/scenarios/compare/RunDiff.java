@@ -74,7 +74,7 @@ public final class RunDiff {
                             + result.scenario().name() + ", seed "
                             + result.scenario().seed()
                             + (request.source() instanceof SavedSource ? " (" + request.name() + ")" : "")
-                            + request.edits().stream()
+                            + request.newEdits().stream()
                                     .filter(each -> !each.isWithin("seed"))
                                     .map(each -> ", " + each)
                                     .collect(Collectors.joining()),

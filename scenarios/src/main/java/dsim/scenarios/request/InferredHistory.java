@@ -62,10 +62,11 @@ final class InferredHistory {
                         ScenarioReader.merged(file, files, Overrides.none()).orElseThrow();
                 return new EditHistory(
                         withShortFaults(edits, original),
-                        reading.draft().orElseThrow().text());
+                        reading.draft().orElseThrow().text(),
+                        Optional.empty());
             }
         }
-        return new EditHistory(edits, run.reading().definition().orElseThrow());
+        return new EditHistory(edits, run.reading().definition().orElseThrow(), Optional.empty());
     }
 
     /** dsim lists its own end after the added faults, so only an end before them is surely the user's end. */

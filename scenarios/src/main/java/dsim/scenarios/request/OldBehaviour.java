@@ -59,7 +59,7 @@ public record OldBehaviour(Request request, ImmutableMap<String, String> correct
         }
         corrections
                 .keySet()
-                .removeIf(setting -> request.edits().stream()
+                .removeIf(setting -> request.newEdits().stream()
                         .anyMatch(edit -> Edit.set(setting).isWithin(edit.path())));
         return corrections.isEmpty()
                 ? Optional.empty()

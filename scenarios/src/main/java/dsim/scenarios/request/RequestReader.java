@@ -26,10 +26,17 @@ public final class RequestReader {
     private final ScenarioReader compiler;
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean hasReported;
+    private boolean isSilent;
 
     public RequestReader(Workspace workspace, ScenarioReader compiler) {
         this.workspace = workspace;
         this.compiler = compiler;
+    }
+
+    RequestReader silent() {
+        RequestReader silent = new RequestReader(workspace, compiler);
+        silent.isSilent = true;
+        return silent;
     }
 
     ParseResult read(Request request) {
@@ -57,6 +64,9 @@ public final class RequestReader {
      * @throws UsageException if there are errors
      */
     public Scenario report(ParseResult reading) {
+        if (isSilent) {
+            return reading.scenario().orElseThrow(() -> new UsageException(""));
+        }
         workspace.report(reading.problems(), "problem");
         workspace.report(hasReported ? List.of() : reading.warnings(), "warning");
         hasReported = true;
@@ -66,7 +76,7 @@ public final class RequestReader {
     }
 
     private void checkFaults(Request request, Scenario scenario, boolean isOfGrid) {
-        List<Edit> set = request.edits().stream()
+        List<Edit> set = request.newEdits().stream()
                 .filter(edit -> edit.given().option().equals(Edit.SET))
                 .toList();
         if (set.stream().anyMatch(edit -> edit.path().equals("faults"))) {
@@ -115,7 +125,7 @@ public final class RequestReader {
     }
 
     public void warn(String warning) {
-        if (warnings.add(warning)) {
+        if (warnings.add(warning) && !isSilent) {
             workspace.report(warning);
         }
     }

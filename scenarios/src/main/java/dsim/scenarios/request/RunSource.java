@@ -8,6 +8,7 @@ import dsim.scenarios.stored.FormerScenarios;
 import dsim.scenarios.yaml.ResourceLoader;
 import java.io.FileNotFoundException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Where the scenario of a request comes from. */
@@ -30,6 +31,25 @@ public sealed interface RunSource permits RunSource.Shipped, RunSource.File, Run
     /** The checks that these edits have removed. */
     default SetAside setAside() {
         return SetAside.NONE;
+    }
+
+    /** The options with which a command reads this source, if it is a record. */
+    default Options options() {
+        return Options.NONE;
+    }
+
+    /**
+     * The options of a command that changes a record.
+     *
+     * @param repeated the saved options that are read again
+     * @param added the new options, except for {@code --set} and the lists of a sweep
+     */
+    record Options(List<Edit.Given> repeated, List<Edit.Given> added) {
+        static final Options NONE = new Options(List.of(), List.of());
+
+        public boolean repeats(Edit.Given option) {
+            return repeated.contains(option);
+        }
     }
 
     /** The time at which {@code --until} has cut a saved run. The scenario does not contain this cut. */

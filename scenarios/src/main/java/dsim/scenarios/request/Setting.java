@@ -28,7 +28,7 @@ public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableLi
         return !Collections.disjoint(paths, other.paths);
     }
 
-    boolean isVaried() {
+    public boolean isVaried() {
         return values.size() > 1;
     }
 

@@ -8,6 +8,7 @@ import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.JsonReader;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How the scenario of a record came about. With this, a further change gives the same run as all changes in one
@@ -15,11 +16,16 @@ import java.util.Map;
  *
  * @param written the scenario with these edits, but without its defaults. Some defaults depend on other values, such as
  *     the timeouts of a dialect, and they can follow a change only if they are not written out
+ * @param original the scenario before any edit; empty if there are no edits, or if the record is of a release up to
+ *     0.17.0
  */
-public record EditHistory(ImmutableList<Edit> edits, String written) {
+public record EditHistory(ImmutableList<Edit> edits, String written, Optional<String> original) {
 
     ImmutableMap<String, Object> json() {
-        return ImmutableMap.of("edits", json(edits), "written", written);
+        ImmutableMap.Builder<String, Object> json = ImmutableMap.builder();
+        json.put("edits", json(edits)).put("written", written);
+        original.ifPresent(text -> json.put("original", text));
+        return json.buildOrThrow();
     }
 
     /** The value of the field {@code edits}. */
@@ -42,7 +48,10 @@ public record EditHistory(ImmutableList<Edit> edits, String written) {
     }
 
     static EditHistory parse(Map<?, ?> json) throws BrokenRecordException {
-        return new EditHistory(editsIn(json), JsonReader.text(json, "written"));
+        return new EditHistory(
+                editsIn(json),
+                JsonReader.text(json, "written"),
+                json.get("original") instanceof String text ? Optional.of(text) : Optional.empty());
     }
 
     /** Parses the field {@code edits} of an object; empty if there is no such field. */

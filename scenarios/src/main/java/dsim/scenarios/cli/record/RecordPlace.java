@@ -141,7 +141,9 @@ public final class RecordPlace {
     public Kept keep(
             RunRecord run, ParseResult reading, RunResult result, long wallMillis, Optional<EventFile> events) {
         EditHistory history = new EditHistory(
-                request.allEdits(), reading.draft().orElseThrow().text());
+                request.allEdits(),
+                reading.draft().orElseThrow().text(),
+                request.allEdits().isEmpty() ? Optional.empty() : request.original());
         String record = StoredRecord.print(
                 console.build(), run, request.changes(), history, reading.setAside(), result, wallMillis);
         try {

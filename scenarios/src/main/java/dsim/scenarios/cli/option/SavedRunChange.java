@@ -1,0 +1,143 @@
+package dsim.scenarios.cli.option;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.Edit.Given;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.FaultPlan;
+import dsim.scenarios.request.Grid;
+import dsim.scenarios.request.RecordSource;
+import dsim.scenarios.request.Request;
+import dsim.scenarios.request.RunSource;
+import dsim.scenarios.request.Setting;
+import dsim.scenarios.workspace.UsageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies new options to a saved run. It goes back to the scenario as it was before any option, and reads the saved and
+ * the new options as one command.
+ *
+ * <p>That needs a record whose options still give its stored definition, and a command that is valid. Otherwise, the
+ * new options are {@linkplain EditsOnTop edits on top} of the saved scenario.
+ */
+final class SavedRunChange {
+
+    private final Console console;
+    private final Request request;
+    private final RecordSource record;
+    private final List<Given> typed;
+    private final boolean isSweep;
+
+    /** The edits of this command's {@code --set}. */
+    private final List<Edit> newEdits;
+
+    /** All options of this command, including {@code --set}. */
+    private final List<Given> newOptions;
+
+    /**
+     * Prepares to apply the {@code typed} options to a request for a record, which has the values of {@code --set}
+     * already.
+     */
+    SavedRunChange(Console console, Request request, List<Given> typed, boolean isSweep) {
+        this.console = console;
+        this.request = request;
+        this.record = (RecordSource) request.source();
+        this.typed = typed;
+        this.isSweep = isSweep;
+        this.newEdits = request.edits().stream()
+                .filter(edit -> edit.author() == Edit.Author.USER)
+                .toList();
+        this.newOptions = ImmutableList.copyOf(Iterables.concat(Lists.transform(newEdits, Edit::given), typed));
+    }
+
+    /** Returns the changed run. The argument lists the values of {@code --vary}. */
+    Grid grid(List<String> varied) {
+        EditsOnTop onTop = new EditsOnTop(request, newOptions);
+        onTop.warnOfShiftedTimes(varied);
+        Optional<Grid> whole =
+                newOptions.isEmpty() ? Optional.empty() : record.beforeOptions().flatMap(this::asOneCommand);
+        return whole.orElseGet(() -> {
+            List<Given> repeated = onTop.dependentOptions();
+            Grid grid = read(request, ImmutableList.copyOf(Iterables.concat(repeated, typed)), repeated);
+            onTop.refuseMisreadings(grid.request());
+            return grid;
+        });
+    }
+
+    private Optional<Grid> asOneCommand(RecordSource original) {
+        Request start = request.withSource(original).keeping(edit -> false);
+        try {
+            if (!givesStoredDefinition(start.unchanged().silent())) {
+                return Optional.empty();
+            }
+            SavedOptions saved = new SavedOptions(request, start.tree(), newOptions);
+            return saved.oneCommandWith(typed).flatMap(all -> {
+                Request base = withSet(start, all).with(newEdits);
+                return isUsable(read(base.silent(), all, saved.kept()))
+                        ? Optional.of(read(base, all, saved.kept()))
+                        : Optional.empty();
+            });
+        } catch (UsageException e) {
+            return Optional.empty(); // if a new option is to blame, editing on top refuses it too
+        }
+    }
+
+    private boolean givesStoredDefinition(Request start) {
+        return new SavedOptions(request, start.tree(), List.of())
+                .oneCommandWith(List.of())
+                .flatMap(all -> new ParameterOptions(
+                                console,
+                                withSet(start, all).withEnd(record.cut().map(FaultPlan::text)))
+                        .grid(all, option -> false)
+                        .request()
+                        .read()
+                        .definition())
+                .equals(Optional.of(record.definition()));
+    }
+
+    /** A saved option must not undo a new {@code --set}, and no program may run that the user has not allowed. */
+    private boolean isUsable(Grid grid) {
+        Request whole = grid.request();
+        Scenario scenario = grid.varies() ? grid.common() : whole.valid().orThrow();
+        boolean undoesNewEdit = whole.edits().stream()
+                .filter(edit ->
+                        !edit.given().namesPath() && whole.source().options().repeats(edit.given()))
+                .anyMatch(saved -> newEdits.stream().anyMatch(edit -> saved.isWithin(edit.path())));
+        return !undoesNewEdit && (record.scenario().hasPrograms() || !scenario.hasPrograms());
+    }
+
+    private static Request withSet(Request start, List<Given> options) {
+        return start.with(options.stream()
+                .filter(Given::namesPath)
+                .map(option -> Edit.set(option.value()))
+                .toList());
+    }
+
+    /** Reads all options, and lets the result tell the saved options from the new options. */
+    private Grid read(Request base, List<Given> all, List<Given> kept) {
+        List<Given> repeated = new ArrayList<>(kept);
+        record.edits().stream()
+                .filter(edit -> edit.author() == Edit.Author.DSIM)
+                .map(Edit::given)
+                .forEach(repeated::add);
+        repeated.removeAll(newOptions);
+        List<Given> added = new ArrayList<>(all);
+        kept.forEach(added::remove);
+        Grid grid = new ParameterOptions(console, marked(base, repeated, added))
+                .grid(all, option -> isSweep && added.contains(option));
+        ImmutableList<Setting> settings =
+                ImmutableList.copyOf(Iterables.filter(grid.settings(), setting -> added.contains(setting.given())));
+        settings.stream().filter(Setting::isVaried).map(Setting::given).forEach(added::remove);
+        return new Grid(marked(grid.request(), repeated, added), settings);
+    }
+
+    private static Request marked(Request base, List<Given> repeated, List<Given> added) {
+        return base.withSource(((RecordSource) base.source())
+                .readWith(new RunSource.Options(List.copyOf(repeated), List.copyOf(added))));
+    }
+}
