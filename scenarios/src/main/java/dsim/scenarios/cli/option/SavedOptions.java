@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.option;
 
-import com.google.common.collect.Iterables;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Edit.Given;
 import dsim.scenarios.compile.ShortOption;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The options of a saved run that no later option has replaced. An option replaces an earlier option with the same
@@ -22,7 +22,7 @@ final class SavedOptions {
     private final List<Edit> edits;
     private final List<String> nodes;
     private final InputOptions inputs;
-    private final List<String> largestGroups;
+    private final String largestGroup;
     private List<Given> kept = new ArrayList<>();
 
     /**
@@ -37,7 +37,8 @@ final class SavedOptions {
         Tree.Mapping changed = saved.unchanged().tree();
         this.nodes = List.copyOf(changed.mappingsIn("nodes").keySet());
         this.inputs = new InputOptions(changed);
-        this.largestGroups = ShortOption.largestGroups(scenario);
+        this.largestGroup =
+                ShortOption.largestGroups(scenario).stream().findFirst().orElse("");
         for (Edit edit : edits) {
             replaceBy(edit.given());
             kept.add(edit.given());
@@ -86,7 +87,9 @@ final class SavedOptions {
         }
         List<Given> all = new ArrayList<>(options);
         all.removeAll(uses);
-        all.add(0, new Given(uses.get(0).option(), String.join(",", Iterables.transform(nodes, times::get))));
+        all.add(
+                0,
+                new Given(uses.get(0).option(), nodes.stream().map(times::get).collect(Collectors.joining(","))));
         return Optional.of(all);
     }
 
@@ -138,8 +141,7 @@ final class SavedOptions {
                             .map(ClockInput::pathOf)
                             .anyMatch(path::equals);
         }
-        String group =
-                option.value().contains("=") ? option.value().split("=", 2)[0] : Iterables.getFirst(largestGroups, "");
+        String group = option.value().contains("=") ? option.value().split("=", 2)[0] : largestGroup;
         return ShortOption.named(option.option())
                 .map(known -> path.equals(known.path(group)))
                 .orElseGet(() -> path.endsWith(".params." + option.option().substring("--".length())));
