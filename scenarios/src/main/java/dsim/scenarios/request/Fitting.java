@@ -20,7 +20,10 @@ final class Fitting {
 
     /** Completes a request that has all edits of the user. An invalid request stays invalid. */
     static Request of(Request given) {
-        Request asked = SizeLimit.of(given).map(given::with).orElse(given);
+        Request sized = SizeLimit.of(given).map(given::with).orElse(given);
+        Request asked = WaitingClients.laterEnd(sized)
+                .map(end -> withMovedEnd(sized, end))
+                .orElse(sized);
         Optional<Edit> afterFaults = asked.addsFaults()
                 ? RunLength.laterEnd(asked.tree(), asked.source().edits(), asked.edits())
                 : Optional.empty();

@@ -6,6 +6,7 @@ import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.fault.FaultKind;
 import dsim.network.DropReason;
+import dsim.scenarios.compile.Timeout;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent;

@@ -58,4 +58,19 @@ class LabLimitsTest {
                 .run("run", "torrent", "--size", size, "--piece", piece)
                 .assertSays(2, "at most 100,000,000 pieces");
     }
+
+    /** The GCD's client starts at 1 s, and may wait 5 s for its list. The last client of uppercase starts at 2 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "gcd --answer-within 2s, 10, pass",
+        "gcd --answer-within 10s, 16, pass",
+        "gcd --answer-within 10s --crash m1@20s, 36, pass",
+        "gcd --answer-within 10s --until 8s, 8, fail",
+        "gcd --answer-within 10s --set stop.at=9s, 9, fail",
+        "uppercase --answer-within 20s --service-time 19s, 22, pass",
+        "uppercase --answer-within 20s --service-time 21s, 22, fail"
+    })
+    void aLabWaitsForItsClientsUnlessTheUserSetsTheEnd(String arguments, int seconds, String verdict) {
+        run(arguments).hasVerdict(verdict).prints(" " + seconds + ".000 s of virtual time");
+    }
 }

@@ -171,4 +171,15 @@ class RecordsAfterUpgradeTest {
         }
         return stored;
     }
+
+    /** This record of 0.17.0 ends while its client is still waiting. */
+    @Test
+    void aCommandWithALongTimeoutRecognizesItsShorterRecord() throws IOException, BrokenRecordException {
+        copy(Path.of("../corrected-records/waiting-client"));
+        Shell shell = Shell.in(directory);
+
+        shell.run("run", "gcd", "--answer-within", "10s", "--out", "saved")
+                .assertSays(ExitCode.DIVERGED, "corrected since", "stop.at");
+        shell.run("run", "gcd", "--answer-within", "11s", "--out", "saved").assertSays(ExitCode.USAGE);
+    }
 }

@@ -1,4 +1,4 @@
-package dsim.scenarios.run;
+package dsim.scenarios.compile;
 
 import dsim.scenarios.model.Group;
 import dsim.scenarios.schema.ConfigSchema;
@@ -15,10 +15,15 @@ import java.util.List;
  *
  * @param path the path of its parameter, whose name ends in {@code -within}
  */
-record Timeout(String path, Duration length) {
+public record Timeout(String path, Duration length) {
 
-    static List<Timeout> of(Group group) {
+    public static List<Timeout> of(Group group) {
         return in(group.program().config(), "nodes." + group.name() + ".params.");
+    }
+
+    /** Whether the name or the path of a parameter marks it as a timeout. */
+    public static boolean isName(String parameter) {
+        return parameter.endsWith("-within");
     }
 
     private static List<Timeout> in(Object config, String prefix) {
@@ -27,7 +32,7 @@ record Timeout(String path, Duration length) {
             String name = Parameter.nameOf(component);
             if (ConfigSchema.isNested(component)) {
                 timeouts.addAll(in(value(component, config), prefix));
-            } else if (name.endsWith("-within") && value(component, config) instanceof Duration length) {
+            } else if (isName(name) && value(component, config) instanceof Duration length) {
                 timeouts.add(new Timeout(prefix + name, length));
             }
         }
@@ -45,7 +50,7 @@ record Timeout(String path, Duration length) {
     }
 
     /** Whether a timer has run for this time, allowing for a clock that drifts by up to 1000 ppm. */
-    boolean lasts(long nanos) {
+    public boolean lasts(long nanos) {
         return Math.abs(nanos - length.toNanos()) <= length.toNanos() / 1000;
     }
 }
