@@ -60,19 +60,20 @@ class ApiPageIT {
 
         assertEquals(
                 "pass",
-                JsonParser.object().from(report.substring(report.indexOf('{'))).getString("status"),
+                JsonParser.object().from(report.substring(report.indexOf('{'))).getString("verdict"),
                 report);
     }
 
     @Test
     void readsTheOverlayOfTheGossipLab() throws Exception {
         Shell.in(directory)
-                .run("export", "gossip", "--nodes", "200", "--format", "scenario", "--out", "gossip.yaml")
+                .run("export", "gossip", "--format", "scenario", "--out", "gossip.yaml")
                 .assertSays(0);
         String program = source("Overlays").replace("class Overlays {", """
             class Overlays {
                 public static void main(String[] args) throws Exception {
-                    String text = java.nio.file.Files.readString(java.nio.file.Path.of(args[0]));
+                    String text = java.nio.file.Files.readString(java.nio.file.Path.of(args[0]))
+                            .replace("count: 10", "count: 200").replace("every: 3s", "every: 100ms");
                     RunResult result = dsim.scenarios.run.ScenarioRun.of(dsim.scenarios.model.Scenario.parse(text));
                     System.out.println(graph(result).vertexSet().size() + " " + (alpha(result) > 1));
                 }
