@@ -133,6 +133,7 @@ class HealthyLabsLawTest {
             new Excuse(Trial::hasTooShortTimeout, "stops waiting|no answer within"),
             new Excuse(Trial::hasTooLongLap, "coordinator-within"),
             new Excuse(Trial::hasNothingToJudge, "alone|at least two|no peer"),
+            new Excuse(trial -> trial.exitCode == VACUOUS && trial.words.contains("--tx"), "there is no transaction"),
             new Excuse(Trial::hasExpiredQuotes, "too old"),
             new Excuse(Trial::hasUntrueLeastDelay, "Lower min-delay"),
             new Excuse(
@@ -229,6 +230,7 @@ class HealthyLabsLawTest {
                 "cristian --clock server=10:54:28 --every 5s",
                 "cristian --clock server=10:54:28 --min-delay 5ms",
                 "berkeley --latency 2s",
+                "bitcoin --height 1 --tx 2",
                 "gossip --messages 0 --nodes 4",
                 "ring --nodes 100 --latency 150ms"
             })
