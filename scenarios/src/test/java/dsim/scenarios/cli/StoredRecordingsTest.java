@@ -63,6 +63,23 @@ class StoredRecordingsTest {
                 needed.stream().filter(name -> !stored.contains(name)).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--brief", "--details"})
+    void showTheValueOfAChordKeyOnce(String length) {
+        String recording = "0.17.0/recordings/live-chord-get.rec";
+        String value = report(recording).at("/value/value").asString();
+
+        String text = Shell.in(directory)
+                .run("replay", RELEASES.resolve(recording).toString(), length)
+                .out();
+
+        assertEquals(
+                1,
+                Pattern.compile("\\b" + value + "\\b").matcher(text).results().count(),
+                text);
+        assertEquals(value, report(recording).at("/chordRequests/0/result").asString());
+    }
+
     @Test
     void keepTheNextBlockInJson() {
         String json = Shell.in(directory)
