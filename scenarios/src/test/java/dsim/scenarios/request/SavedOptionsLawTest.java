@@ -153,6 +153,13 @@ class SavedOptionsLawTest {
     }
 
     @Test
+    void aLeastDelayNeedsALatencyAsInOneCommand() {
+        dsim().json("run cristian --clock server=9:07 --out saved");
+
+        dsim().run("run saved --min-delay 5ms").assertSays(ExitCode.USAGE, "--latency");
+    }
+
+    @Test
     void oneCommandCannotGiveAClockTwice() {
         dsim().json("run berkeley --clock 3:00,3:25,2:50 --out saved");
 
@@ -167,6 +174,7 @@ class SavedOptionsLawTest {
         sweep saved --seeds 1..1 --latency 5ms,9ms              | true
         sweep saved --seeds 1..1 --vary network.latency=5ms,9ms | true
         sweep saved --seeds 1..1 --latency 5ms                  | false
+        sweep saved --seeds 1..1 --clock kmc=3:31 --vary network.latency=5ms,9ms | true
         """)
     void aLatencyThatVariesShiftsTheSavedTimesOfDay(String command, boolean isShifted) {
         dsim().json("run berkeley --clock 3:00,3:25,2:50 --out saved");

@@ -33,7 +33,11 @@ final class EditsOnTop {
      * depends on the identifiers.
      */
     List<Given> dependentOptions() {
+        boolean doubtsAssumedDelay = newLatency().isEmpty()
+                && ClockInput.hasShippedNetwork(request)
+                && newOptions.stream().anyMatch(option -> option.option().equals("--min-delay"));
         boolean movesTimes = hasNewClock()
+                || doubtsAssumedDelay
                 || (hasTimesOfDay()
                         && newLatency().filter(ClockInput::isDuration).isPresent());
         InputOptions inputs = new InputOptions(before);
@@ -43,12 +47,12 @@ final class EditsOnTop {
                 .toList();
     }
 
-    /** Warns if saved times of day meet a latency that varies. The argument lists the values of {@code --vary}. */
-    void warnOfShiftedTimes(List<String> varied) {
+    /** Warns if saved times of day meet a latency that varies. {@code varied} lists the values of {@code --vary}. */
+    void warnOfShiftedTimes(Request changed, List<String> varied) {
         boolean varies =
                 newLatency().filter(latency -> !ClockInput.isDuration(latency)).isPresent()
                         || varied.stream().anyMatch(each -> each.startsWith(ClockInput.LATENCY + "="));
-        if (varies && hasTimesOfDay()) {
+        if (varies && hasTimesOfDay() && changed.read().scenario().isPresent()) {
             request.reader()
                     .warn(
                             "the clocks keep the offsets of the saved run, so a latency that varies shifts their readings away from your times of day");

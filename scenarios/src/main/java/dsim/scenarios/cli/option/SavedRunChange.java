@@ -58,15 +58,18 @@ final class SavedRunChange {
     /** Returns the changed run. The argument lists the values of {@code --vary}. */
     Grid grid(List<String> varied) {
         EditsOnTop onTop = new EditsOnTop(request, newOptions);
-        onTop.warnOfShiftedTimes(varied);
         Optional<Grid> whole =
                 newOptions.isEmpty() ? Optional.empty() : record.beforeOptions().flatMap(this::asOneCommand);
-        return whole.orElseGet(() -> {
-            List<Given> repeated = onTop.dependentOptions();
-            Grid grid = read(request, ImmutableList.copyOf(Iterables.concat(repeated, typed)), repeated);
-            onTop.refuseMisreadings(grid.request());
-            return grid;
-        });
+        Grid grid = whole.orElseGet(() -> edited(onTop));
+        onTop.warnOfShiftedTimes(grid.request(), varied);
+        return grid;
+    }
+
+    private Grid edited(EditsOnTop onTop) {
+        List<Given> repeated = onTop.dependentOptions();
+        Grid grid = read(request, ImmutableList.copyOf(Iterables.concat(repeated, typed)), repeated);
+        onTop.refuseMisreadings(grid.request());
+        return grid;
     }
 
     private Optional<Grid> asOneCommand(RecordSource original) {
@@ -130,8 +133,12 @@ final class SavedRunChange {
         kept.forEach(added::remove);
         Grid grid = new ParameterOptions(console, marked(base, repeated, added))
                 .grid(all, option -> isSweep && added.contains(option));
-        ImmutableList<Setting> settings =
-                ImmutableList.copyOf(Iterables.filter(grid.settings(), setting -> added.contains(setting.given())));
+        // --vary may override a saved option, and the delay that typed clocks assume.
+        ImmutableList<Setting> settings = grid.settings().stream()
+                .filter(setting -> added.contains(setting.given())
+                        && !ClockInput.isAssumedDelay(
+                                setting.given(), setting.paths().get(0)))
+                .collect(ImmutableList.toImmutableList());
         settings.stream().filter(Setting::isVaried).map(Setting::given).forEach(added::remove);
         return new Grid(marked(grid.request(), repeated, added), settings);
     }
