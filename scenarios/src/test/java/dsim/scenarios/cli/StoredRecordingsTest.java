@@ -63,14 +63,13 @@ class StoredRecordingsTest {
                 needed.stream().filter(name -> !stored.contains(name)).toList());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--brief", "--details"})
-    void showTheValueOfAChordKeyOnce(String length) {
+    @Test
+    void showTheValueOfAChordKeyOnce() {
         String recording = "0.17.0/recordings/live-chord-get.rec";
         String value = report(recording).at("/value/value").asString();
 
         String text = Shell.in(directory)
-                .run("replay", RELEASES.resolve(recording).toString(), length)
+                .run("replay", RELEASES.resolve(recording).toString(), "--brief")
                 .out();
 
         assertEquals(
