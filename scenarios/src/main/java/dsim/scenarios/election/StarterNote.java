@@ -1,6 +1,7 @@
 package dsim.scenarios.election;
 
 import dsim.actor.Address;
+import dsim.algorithms.election.protocol.Probing;
 import dsim.scenarios.model.Scenario;
 import java.util.List;
 import java.util.Map;
@@ -11,16 +12,22 @@ public final class StarterNote {
 
     private StarterNote() {}
 
-    /** The only node that a scenario asks to start an election; empty if it asks no node, or several. */
+    /**
+     * The only node that a scenario asks to start an election; empty if it asks no node or several, or if a probe may
+     * start an election too.
+     */
     public static Optional<String> plannedStarter(Scenario scenario) {
         boolean onlyElects = scenario.algorithms().stream()
                 .flatMap(algorithm -> algorithm.actions().stream())
                 .allMatch(action -> action.name().equals("elect"));
+        boolean hasProbes = scenario.groups().stream()
+                .anyMatch(group -> group.program().config() instanceof Probing config
+                        && config.probeEvery().isPresent());
         List<Address> receivers = scenario.workload().stream()
                 .flatMap(action -> action.nodes().stream())
                 .distinct()
                 .toList();
-        return onlyElects && receivers.size() == 1
+        return onlyElects && !hasProbes && receivers.size() == 1
                 ? Optional.of(receivers.get(0).host())
                 : Optional.empty();
     }

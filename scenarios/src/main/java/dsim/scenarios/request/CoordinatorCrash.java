@@ -60,12 +60,8 @@ final class CoordinatorCrash {
         for (Map.Entry<String, Tree.Mapping> group :
                 scenario.mappingsIn("nodes").entrySet()) {
             Integer id = Ints.tryParse(group.getKey().replaceFirst("^p", ""));
-            if (id == null
-                    || !group.getValue()
-                            .value("identity")
-                            .map(FlowText::of)
-                            .orElse("")
-                            .equals("[" + id + "]")) {
+            Optional<String> identity = group.getValue().value("identity").map(FlowText::of);
+            if (id == null || !identity.equals(Optional.of("[" + id + "]"))) {
                 return Optional.empty();
             }
             namesById.put(id, group.getKey());

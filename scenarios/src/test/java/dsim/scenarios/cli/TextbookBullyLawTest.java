@@ -137,6 +137,16 @@ class TextbookBullyLawTest {
         assertThat(study.get("answer").toString().contains("--starter")).isEqualTo(advises);
     }
 
+    @Test
+    void aSweepNamesNoStarterIfProbesMayStartTheElection() {
+        JsonNode sweep = json("sweep " + LAB
+                + "--nodes 4,6 --seeds 1 --set nodes.p.params.probe-every=100ms --set stop={\"at\":\"10s\"}");
+
+        // An election that p5 starts alone would cost 6 messages.
+        assertThat(sweep.at("/points/1/election.messages/mean").asInt()).isEqualTo(30);
+        assertThat(sweep.get("answer").toString()).doesNotContain("starter");
+    }
+
     private JsonNode json(String command) {
         Shell.Said said = Shell.in(directory).run((command + " --json").split(" ", -1));
         said.assertSays(ExitCode.OK);
