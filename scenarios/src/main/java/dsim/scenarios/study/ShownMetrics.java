@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The metrics that a sweep shows. The time of a file's distribution is only the time of the slowest group, so the times
- * of the groups come before it, and replace it in the short answer.
+ * of the groups take its place, and it comes last.
  *
  * @param all the metrics of the whole report
  * @param brief the metrics of the short answer
@@ -25,17 +25,12 @@ record ShownMetrics(ImmutableList<String> all, ImmutableList<String> brief, Immu
     static ShownMetrics of(List<String> metrics, List<Point> points) {
         ImmutableList<String> leading =
                 byGroup(metrics.get(0), points).limit(LEADING_MAX).collect(toImmutableList());
-        return new ShownMetrics(
-                metrics.stream()
-                        .flatMap(metric -> Stream.concat(byGroup(metric, points), Stream.of(metric)))
-                        .distinct()
-                        .collect(toImmutableList()),
-                metrics.stream()
-                        .flatMap(metric -> byGroup(metric, points))
-                        .distinct()
-                        .limit(Math.max(BRIEF_COLUMNS, leading.size()))
-                        .collect(toImmutableList()),
-                leading);
+        ImmutableList<String> all = Stream.concat(
+                        metrics.stream().flatMap(metric -> byGroup(metric, points)), metrics.stream())
+                .distinct()
+                .collect(toImmutableList());
+        int columns = Math.min(all.size(), Math.max(BRIEF_COLUMNS, leading.size()));
+        return new ShownMetrics(all, all.subList(0, columns), leading);
     }
 
     /** The parts of a metric that has a part for each group; otherwise the metric itself. */

@@ -39,6 +39,11 @@ final class SweepLabels {
         return hasOneGroup ? words : words + " in " + setting.group(1);
     }
 
+    /** The heading of a column, such as "nodes in peer". It is short, so that two means fit beside it. */
+    String heading(String path) {
+        return path(path).replace(NODES + " in ", "nodes in ");
+    }
+
     /** The values of a point within a sentence, such as "4 nodes and network loss 1%". */
     String phrase(Map<String, String> byPath) {
         return byPath.entrySet().stream()

@@ -33,6 +33,15 @@ class GroupTimesTest {
     }
 
     @Test
+    void theTimesOfTwoGroupsFitInto80Columns() {
+        String answer = Shell.in(directory)
+                .run(("sweep " + LAB + "1,2 --seeds 1 --brief").split(" ", -1))
+                .out();
+
+        assertThat(answer.lines()).anyMatch(line -> line.matches(".*client time.*peer time.*") && line.length() <= 80);
+    }
+
+    @Test
     void aComparisonShowsThatAGroupHasNotFinished() {
         json("run " + LAB + "1 --out saved");
 
