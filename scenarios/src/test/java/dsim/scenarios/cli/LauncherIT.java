@@ -53,7 +53,7 @@ class LauncherIT {
     @CsvSource({
         "run bully-leader-crash, true",
         "sweep bully-leader-crash, true",
-        "hunt bully-leader-crash, true",
+        "hunt bully-leader-crash, false",
         "measure alpha, false",
         "--algorithms my.jar sweep --seeds=1..100000 mine, true",
         "explore bully-leader-crash, true"
