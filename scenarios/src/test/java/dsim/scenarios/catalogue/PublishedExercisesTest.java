@@ -212,4 +212,12 @@ class PublishedExercisesTest {
     void askForTheLatencyIfNoDelayWouldRefuteTheLeastDelay(String options, int exitCode) {
         dsim("run cristian " + options).assertSays(exitCode, exitCode == 0 ? "PASS" : "--latency");
     }
+
+    @Test
+    void askForTheLatencyInASweepOverTheLeastDelay() {
+        String sweep = "sweep cristian --clock server=10:54:28 --min-delay 0ms,5ms --seeds 1";
+
+        dsim(sweep).assertSays(2, "--latency");
+        dsim(sweep + " --latency 20ms").assertSays(0);
+    }
 }
