@@ -2,7 +2,6 @@ package dsim.algorithms.torrent.metainfo;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Range;
 import dsim.actor.ByteString;
 import dsim.codec.ByteSink;
 import dsim.codec.ByteSource;
@@ -11,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,9 +26,6 @@ public final class Bencoding {
 
     private final ByteSource in;
     private final boolean isStrict;
-
-    /** Where each value of the outermost dictionary lies in the input. */
-    private final Map<String, Range<Integer>> positions = new TreeMap<>();
 
     private Bencoding(ByteSource in, boolean isStrict) {
         this.isStrict = isStrict;
@@ -55,10 +50,15 @@ public final class Bencoding {
     /** The original bytes of a key's value. The input must be a {@link #dictionary(ByteString)} with that key. */
     static byte[] bytesOf(String key, ByteString dictionary) throws MalformedMessageException {
         byte[] bytes = dictionary.toByteArray();
-        Bencoding reader = new Bencoding(ByteSource.of(bytes), true);
-        reader.value(reader.in.takeByte(), 0);
-        Range<Integer> position = Objects.requireNonNull(reader.positions.get(key), key);
-        return Arrays.copyOfRange(bytes, position.lowerEndpoint(), position.upperEndpoint());
+        ByteSource in = ByteSource.of(bytes);
+        Bencoding reader = new Bencoding(in, true);
+        in.takeByte(); // the 'd' that opens the dictionary
+        while (!reader.string(in.takeByte()).equals(ByteString.of(key.getBytes(StandardCharsets.ISO_8859_1)))) {
+            reader.value(in.takeByte(), 1);
+        }
+        int from = in.position();
+        reader.value(in.takeByte(), 1);
+        return Arrays.copyOfRange(bytes, from, in.position());
     }
 
     /**
@@ -104,11 +104,7 @@ public final class Bencoding {
             if (isStrict && entries.containsKey(key)) {
                 throw new MalformedMessageException("a repeated key before byte " + in.position());
             }
-            int from = in.position();
             entries.putIfAbsent(key, value(in.takeByte(), depth + 1));
-            if (depth == 0) {
-                positions.put(key, Range.closedOpen(from, in.position()));
-            }
         }
         return new Dictionary(ImmutableSortedMap.copyOf(entries));
     }
