@@ -186,6 +186,27 @@ class SavedOptionsLawTest {
     }
 
     @Tag("proof")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --latency 5ms,40s
+        --vary network.latency=5ms,40s
+        --vary network.loss=0%,100%
+        """)
+    void aSweepOfSavedClocksOffersACommandThatRepeatsItsFailure(String varied) {
+        dsim().json("run cristian --clock server=9:07 --until 50s --out saved");
+        String sweep = "sweep saved --seeds 1..1 " + varied;
+        String failure = dsim().json(sweep).at("/results/1/digest").asString();
+
+        String report = dsim().run(sweep).out();
+        String offered = report.substring(report.indexOf("run saved "))
+                .lines()
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals(failure, dsim().digest(offered));
+    }
+
+    @Tag("proof")
     @Test
     void aSweepDoesNotVaryTheSavedStarters() {
         dsim().json("run ring --starter 2,5 --out saved");

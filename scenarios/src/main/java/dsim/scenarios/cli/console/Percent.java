@@ -68,6 +68,7 @@ public final class Percent implements AutoCloseable {
         done = 0;
         tenthsReported = 0;
         timeLeft = Optional.empty();
+        estimate = "";
         return this;
     }
 
