@@ -112,8 +112,11 @@ public final class CostStudy {
         if (reading.scenario().isEmpty()) {
             OptionErrors.refuseValues(changed, reading);
             workspace.report(reading.problems(), "problem");
-            throw new UsageException("the scenario is not valid with " + size + " live nodes. Choose other --sizes, or"
-                    + " name nodes in a way that suits any size, as in 'crash: leader'");
+            String advice = Experiment.aimsAtLeader(experiment.scenario())
+                    ? "The crashed leader is a further node, so the scenario as written has --sizes "
+                            + experiment.live()
+                    : "Choose other --sizes, or name nodes in a way that suits any size, as in 'crash: leader'";
+            throw new UsageException("the scenario is not valid with " + size + " live nodes. " + advice);
         }
         return new Trial.Setup(size, loss, changed, changed.scenario(reading));
     }

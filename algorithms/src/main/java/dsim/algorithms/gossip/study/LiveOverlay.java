@@ -108,7 +108,8 @@ final class LiveOverlay implements LiveObserver {
         ImmutableList.Builder<Section> sections =
                 ImmutableList.<Section>builder().add(facts);
         if (listsWithDegrees > 0) {
-            sections.addAll(OwnOverlay.sections(List.of(alpha), List.of())).add(OwnOverlay.data(List.of(alpha), ""));
+            sections.addAll(degrees.isEmpty() ? List.of() : OwnOverlay.sections(List.of(alpha), List.of()));
+            sections.add(OwnOverlay.data(List.of(alpha), ""));
         }
         sections.add(
                 distribution(tally),
@@ -133,6 +134,8 @@ final class LiveOverlay implements LiveObserver {
         } else if (listsWithDegrees == 0) {
             return Answer.of(
                     "The seeds know no degrees, because peers report their links only in the dialect 'degrees'. Restart the seeds, and start the peers with --dialect degrees.");
+        } else if (degrees.isEmpty()) {
+            return Answer.of("The seeds know the degrees of 0 peers.");
         }
         return Answer.of(
                 degreeSum() % 2 == 0
