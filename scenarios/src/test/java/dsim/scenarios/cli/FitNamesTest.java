@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dsim.document.Numbers;
 import dsim.reports.stats.PowerLawFit;
@@ -44,7 +45,7 @@ class FitNamesTest {
         "top-half, 14, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, usual",
         "preferential, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', discrete",
         "top-half, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', usual",
-        "preferential, 14, overlay.alpha, 'sweep s.yaml --seeds 1..1 --nodes 13,14', usual"
+        "preferential, 14, overlay.alpha, 'sweep s.yaml --seeds 1..1 --nodes 13,14', discrete"
     })
     void anAnswerNamesTheFitOfItsAlpha(String rule, int peers, String metric, String command, String fit)
             throws IOException {
@@ -69,6 +70,12 @@ class FitNamesTest {
         assertThat(FIT.matcher(ofMetric).results().map(name -> name.group(1))).containsOnly(fit);
         if (command.startsWith("sweep")) {
             assertThat(result.findValues("overlay.alpha")).isNotEmpty();
+            assertThat(result.at("/results/1/metrics/overlay.alpha").asDouble())
+                    .isCloseTo(
+                            PowerLawFit.usual(Scale.CONTINUOUS, degrees)
+                                    .orElseThrow()
+                                    .alpha(),
+                            within(1e-9));
         }
     }
 

@@ -46,7 +46,7 @@ class AnimationTest {
         Shell shell = Shell.in(directory);
 
         shell.run("export", "chord-paper-ring", "--format", "animation")
-                .assertSays(ExitCode.OK, ">id 42<", ">key 54<", "goes n2 → n7 → n9 → n10<");
+                .assertSays(ExitCode.OK, ">id 42<", ">key 54<", "goes node 8 → node 42 → node 51 → node 56<");
         shell.run("export", "raft-leader-crash", "--format", "animation", "--from", "12s", "--to", "13s")
                 .assertSays(ExitCode.OK, ">leader, term 3<", ">t3<");
     }
