@@ -1,5 +1,6 @@
 package dsim.scenarios.diagram;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.EvictingQueue;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -27,7 +29,16 @@ final class LocalCalls {
     /** The text of a field that the protocol may not have transmitted: nothing, 0, or an address without a port. */
     private static final Pattern BLANK_FIELD = Pattern.compile("=(0|[0-9.]+:0)?[,\\]]");
 
-    private record Sent(Address from, Object message) {}
+    /** A message that never matches is compared with each later arrival, so its text is kept. */
+    private record Sent(Address from, Object message, Supplier<String> text) {
+        Sent(Address from, Object message) {
+            this(from, message, Suppliers.memoize(message::toString));
+        }
+
+        boolean isCopyOf(Sent other) {
+            return from.equals(other.from) && message.equals(other.message);
+        }
+    }
 
     private record Connection(Address node, Address peer) {}
 
@@ -53,7 +64,12 @@ final class LocalCalls {
                 }
                 underWayTo(peer).ifPresent(waiting -> waiting.add(outgoing));
             }
-            case DROP -> underWayTo(peer).ifPresent(waiting -> waiting.remove(outgoing));
+            case DROP ->
+                underWayTo(peer)
+                        .ifPresent(waiting -> waiting.stream()
+                                .filter(outgoing::isCopyOf)
+                                .findFirst()
+                                .ifPresent(waiting::remove));
             case DELIVER -> {
                 Sent sent = underWayTo(event.node())
                         .flatMap(waiting -> take(waiting, event, peer))
@@ -81,16 +97,20 @@ final class LocalCalls {
         Optional<Sent> found = candidates.stream()
                 .filter(sent -> sent.message().equals(arrival.subject()))
                 .findFirst()
-                .or(() -> candidates.stream()
-                        .filter(sent -> differsInBlankFields(sent, arrival))
-                        .findFirst());
+                .or(() -> firstThatDiffersInBlankFields(candidates, arrival));
         found.ifPresent(waiting::remove);
         return found;
     }
 
-    private static boolean differsInBlankFields(Sent sent, TraceEvent arrival) {
+    private static Optional<Sent> firstThatDiffersInBlankFields(List<Sent> candidates, TraceEvent arrival) {
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
         String[] parts = BLANK_FIELD.split(arrival.subject().toString(), -1);
-        return parts.length > 1 && Arrays.stream(parts).allMatch(sent.message().toString()::contains);
+        return candidates.stream()
+                .filter(sent -> parts.length > 1
+                        && Arrays.stream(parts).allMatch(sent.text().get()::contains))
+                .findFirst();
     }
 
     private static TraceEvent with(TraceEvent event, Address peer, Object subject) {

@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,27 @@ class LocalCallsTest {
         assertEquals(List.of("p1", "p2", "p3"), recorder.places);
         assertEquals(List.of("p1>p3", "p2>p3", "p3>p2"), arrows(Kind.SEND));
         assertEquals(List.of("p2>p3", "p3>p2", "p1>p3"), arrows(Kind.DELIVER));
+    }
+
+    @Test
+    void printsEachMessageOnceAlthoughNoArrivalMatchesIt() {
+        AtomicInteger prints = new AtomicInteger();
+        record Reply(int clock, AtomicInteger prints) {
+            @Override
+            public String toString() {
+                prints.incrementAndGet();
+                return "Reply[attempt=0, clock=" + clock + "]";
+            }
+        }
+        LocalCalls calls = new LocalCalls();
+        calls.resolve(new TraceEvent().set(Kind.START, 0, P1, 1));
+
+        for (int round = 0; round < 50; round++) {
+            calls.resolve(new TraceEvent().set(Kind.SEND, 0, P3, P1, new Reply(1234, prints), 0, 0, ""));
+            calls.resolve(new TraceEvent().set(Kind.DELIVER, 0, P1, P3, new Reply(1200, prints), 0, 0, ""));
+        }
+
+        assertEquals(100, prints.get());
     }
 
     @Test
