@@ -1,5 +1,6 @@
 package dsim.scenarios.request;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import dsim.fault.Target;
 import dsim.scenarios.compile.Edit;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -41,7 +41,7 @@ final class CoordinatorCrash {
     private static List<Edit> crashOfSmallest(Request request, Tree.Mapping scenario) {
         boolean crashesFollower = request.source().setAside().isShipped()
                 && scenario.text("scenario").orElse("").equals(LAB)
-                && scenario.mappingsIn("nodes").keySet().equals(Set.of("p"))
+                && scenario.mappingsIn("nodes").keySet().equals(ImmutableSet.of("p"))
                 && allGroupsHave(scenario, "order", "smallest")
                 && !isEdited(request, "faults[0].crash")
                 && !isEdited(request, "nodes.p.identity");

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The scenarios and studies of the labs work with other numbers than the manual's. */
 class OwnNumbersTest {
@@ -117,10 +118,14 @@ class OwnNumbersTest {
     void aSavedRunGetsTheTimeLimitOfItsNewSize(String saved, String change, long seconds) {
         report("run torrent --nodes peer=2 --nodes client=1 --until 3s --out saved " + saved);
 
-        String limit =
-                report("run saved " + change).at("/overrides/stop.done-between").asString();
+        report("run saved --out changed " + change);
 
-        assertEquals(Duration.ofSeconds(seconds), ValueTypes.DURATION.parse(limit.replaceFirst(".*\\.\\.", "")));
+        String definition = JsonMapper.shared()
+                .readTree(directory.resolve("changed/run.json"))
+                .path("definition")
+                .asString();
+        String limit = definition.replaceFirst("(?s).*done-between: \\S*\\.\\.(\\w+).*", "$1");
+        assertEquals(Duration.ofSeconds(seconds), ValueTypes.DURATION.parse(limit));
     }
 
     @Test

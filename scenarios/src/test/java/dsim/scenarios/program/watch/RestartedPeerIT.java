@@ -6,7 +6,6 @@ import dsim.scenarios.testkit.PythonLab;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,11 +72,12 @@ class RestartedPeerIT {
         assertEquals("pass", report.get("verdict").asString());
     }
 
-    @Test
-    void aReportOfTheNewPortEndsTheNewLink() throws IOException {
-        JsonNode report = run("both port 10", ", {at: 30s, pause: p3}");
+    @ParameterizedTest
+    @CsvSource({"hub, 1", "joiner, 1", "both, 2"})
+    void aReportOfTheNewPortEndsTheNewLinkUnlessBothEndsHaveReportedIt(String reporters, int links) throws IOException {
+        JsonNode report = run(reporters + " port 10", ", {at: 30s, pause: p3}");
 
-        assertEquals(1, report.at("/metrics/overlay.edges/value").asInt());
+        assertEquals(links, report.at("/metrics/overlay.edges/value").asInt());
         assertEquals("fail", report.get("verdict").asString());
     }
 }
