@@ -99,7 +99,7 @@ class ChordLiveIT {
                         victim.destroyForcibly().waitFor();
                     }
                     Shell.Said said = run("live", "chord-get", node, "k" + i + "1");
-                    assertTrue(said.out().contains("{name=name" + i + ","), said.out() + said.err());
+                    assertTrue(said.out().contains("  name" + i + "\n"), said.out() + said.err());
                 }
             } finally {
                 victim.destroyForcibly();
@@ -194,7 +194,7 @@ class ChordLiveIT {
                     assertEquals("None", ask(last, lastOut, "put " + key + " v" + key));
                     Shell.Said got =
                             run("live", "chord-get", "127.0.0.1:" + ours, key, "--dialect", "f24", "--ports", list);
-                    assertTrue(got.out().contains(" = v" + key + "\n"), got.out() + got.err());
+                    assertTrue(got.out().contains("  v" + key + "\n"), got.out() + got.err());
                 }
             }
             ring.stop();
