@@ -48,7 +48,13 @@ class GroupTimesTest {
         JsonNode rows = json("run saved --crash server@1s").get("comparison");
 
         assertThat(rows.findValuesAsString("name"))
-                .containsExactly("verdict", "distribution.time", "distribution.time.client", "distribution.time.peer");
+                .containsExactly(
+                        "verdict",
+                        "distribution.time",
+                        "distribution.time.client",
+                        "distribution.time.peer",
+                        "download.time",
+                        "download.slowdown");
         assertThat(rows.at("/2/now").isNull()).isTrue();
     }
 

@@ -114,7 +114,8 @@ class FairChangeLawsTest {
             assertEquals(unchanged.get("verdict"), row.get("saved"), hard);
         }
         for (JsonNode row : Iterables.skip(changed.path("comparison"), 1)) {
-            JsonNode metric = unchanged.get("metrics").required(row.get("name").asString());
+            JsonNode metric = unchanged.requiredAt(
+                    "/metrics/" + row.get("name").asString().replace(".quoted", "/quoted"));
             assertEquals(metric.isObject() ? metric.get("value") : metric, row.get("saved"), hard + ": " + row);
         }
     }
