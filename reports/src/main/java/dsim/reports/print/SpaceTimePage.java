@@ -38,6 +38,8 @@ public final class SpaceTimePage {
 
     private static final Pattern INDENT_OR_COMMENT = Pattern.compile("(?m)^ *(//|/?[*]).*\n|^ +| // .*");
 
+    private static final Pattern NEEDLESS_BREAK = Pattern.compile("([;{\n])\n+");
+
     /** The parts of the script, which {@code spacetime.js} puts together. */
     private static final ImmutableList<String> SCRIPTS = ImmutableList.of(
             "data",
@@ -171,9 +173,14 @@ public final class SpaceTimePage {
         return compact(resource("figures.js"));
     }
 
-    /** A script without indents and comments. Its strings must not contain two slashes between spaces. */
+    /**
+     * A script without indents, comments and needless line breaks. Its strings must not contain two slashes between
+     * spaces.
+     */
     public static String compact(String script) {
-        return INDENT_OR_COMMENT.matcher(script).replaceAll("");
+        return NEEDLESS_BREAK
+                .matcher(INDENT_OR_COMMENT.matcher(script).replaceAll(""))
+                .replaceAll("$1");
     }
 
     /** The source expression of the content security policy that allows only this script. */
