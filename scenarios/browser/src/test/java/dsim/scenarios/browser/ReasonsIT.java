@@ -103,8 +103,8 @@ class ReasonsIT extends WithVisitor {
     void aHopNamesItsFinger() throws IOException, InterruptedException {
         visitor.open("run chord-paper-ring");
 
-        reach("drawn().caption.includes('(42), because finger 6 ')", 30);
-        reach("drawn().caption.includes('(51), because finger 4 ')", 1);
+        reach("drawn().caption.includes('to node 42, because finger 6 ')", 30);
+        reach("drawn().caption.includes('to node 51, because finger 4 ')", 1);
     }
 
     @ParameterizedTest
