@@ -58,6 +58,32 @@ class ComparedMetricsTest {
         assertEquals(List.of(first, different), metrics.leading(2));
     }
 
+    @Test
+    void leadWithAPartThatTheScenarioNamesFirst() {
+        Pair part = pair("messages.by-type.Election", 60, 127);
+        Pair next = pair("election.messages", 149, 288);
+
+        assertEquals(
+                List.of(part, next),
+                of(part, next, pair("messages.by-type", 474, 600)).leading(2));
+    }
+
+    @Test
+    void leadWithADifferentPartOfAnEqualMetric() {
+        Pair first = pair("first", 1, 1);
+        Pair part = pair("time.peer", 2, 3);
+
+        assertEquals(List.of(first, part), of(first, pair("time", 9, 9), part).leading(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"time, time.peer", "overlay.alpha.quoted, overlay.alpha"})
+    void countAMetricAndItsPartOnce(String first, String second) {
+        ComparedMetrics metrics = of(pair(first, 1, 1), pair(second, 2, 3), pair("next", 4, 5), pair("last", 6, 7));
+
+        assertEquals(metrics.pairs().subList(0, 3), metrics.leading(2));
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 0, true", "0, 1, false", "1, 1, false"})
     void beginWithZerosOnlyIfTheFirstMetricIsZeroInBothRuns(int a, int b, boolean expected) {
