@@ -140,25 +140,17 @@ public record Console(
 
     /** This console with the algorithms of further jars. */
     public Console with(AlgorithmJars jars) {
-        return new Console(
-                out,
-                err,
-                isWatched,
-                screen,
-                clock,
-                directory,
-                environment,
-                jars.in(call),
-                jars.load(directory),
-                inputs,
-                data,
-                callersInterrupt);
+        return copy(out, jars.in(call), jars.load(directory));
     }
 
     /** This console for a command that writes a file to standard output, so that nothing else gets into the file. */
     public Console withTextOnErr() {
+        return copy(err, call, algorithms);
+    }
+
+    private Console copy(PrintWriter out, Invocation call, AlgorithmRegistry algorithms) {
         return new Console(
-                err,
+                out,
                 err,
                 isWatched,
                 screen,
