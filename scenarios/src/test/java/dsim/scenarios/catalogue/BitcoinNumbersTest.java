@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -70,6 +72,21 @@ class BitcoinNumbersTest {
                 run.rows("/tampering/steps", "reject", "merkle-ok", "pow-ok"));
         assertEquals(List.of(hash(oldHeader), hash(newHeader)), run.rows("/peers", "hash"));
         assertEquals(0, run.metric("tampered.spread") + run.metric("tampered.left") + run.metric("peers.failed"));
+    }
+
+    /** The bits 0x18058436 mean a target of 0x18 = 24 bytes that begins with 058436, so 8 zero bytes precede it. */
+    @Test
+    void aHardTargetKeepsItsDigits() throws IOException {
+        String coinbase = coinbase("76a914" + "22".repeat(20) + "88ac");
+        String header = "04000000" + "07".repeat(32) + reversed(hash(coinbase)) + "00000060" + reversed("18058436")
+                + "00000000";
+        Files.writeString(directory.resolve("block.hex"), header + "01" + coinbase);
+
+        PrintedRun run = PrintedRun.of(directory, 1, "live bitcoin --offline block.hex");
+
+        assertEquals(
+                "00".repeat(8) + "058436000000…",
+                run.json().at("/beforeAndAfter/4/original").asString());
     }
 
     /**
