@@ -55,6 +55,7 @@ class StoredFilesTest {
     private static final String SIXTEENTH = "0.15.0";
     private static final String SEVENTEENTH = "0.16.0";
     private static final String EIGHTEENTH = "0.17.0";
+    private static final String NINETEENTH = "0.18.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     @TempDir
@@ -83,7 +84,8 @@ class StoredFilesTest {
                 FIFTEENTH,
                 SIXTEENTH,
                 SEVENTEENTH,
-                EIGHTEENTH)) {
+                EIGHTEENTH,
+                NINETEENTH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -253,7 +255,7 @@ class StoredFilesTest {
     /** The clocks show 15:00, 14:50 and 15:25, so their average is 15:05. */
     @Test
     void keepTheClocksOfABerkeleyExercise() {
-        JsonNode report = identicalReplay("berkeley-times");
+        JsonNode report = identicalReplay(EIGHTEENTH, "berkeley-times");
 
         assertEquals(5 * 60, report.at("/round/0/correction").asDouble(), 1e-3);
         assertEquals(15 * 60, report.at("/round/1/correction").asDouble(), 1e-3);
@@ -269,7 +271,8 @@ class StoredFilesTest {
      */
     @Test
     void keepTheClocksOfACristianExercise() {
-        String answer = identicalReplay("cristian-time").at("/answer/0").asString();
+        String answer =
+                identicalReplay(EIGHTEENTH, "cristian-time").at("/answer/0").asString();
 
         assertTrue(answer.contains("10:54:28.352 ± 2 ms"), answer);
         assertTrue(answer.contains("phone"), answer);
@@ -279,7 +282,7 @@ class StoredFilesTest {
     /** The ring has the identifiers 2, 7 and 12. Each key belongs to the next identifier, so 15 wraps around to 2. */
     @Test
     void keepAListOfKeysAndTheirValue() {
-        JsonNode report = identicalReplay("chord-keys");
+        JsonNode report = identicalReplay(EIGHTEENTH, "chord-keys");
 
         assertEquals(
                 List.of("6 at n2 (7)", "10 at n3 (12)", "15 at n1 (2)"),
@@ -297,7 +300,7 @@ class StoredFilesTest {
      */
     @Test
     void keepATimeLimitThatFollowsTheSize() {
-        JsonNode report = identicalReplay("large-file");
+        JsonNode report = identicalReplay(EIGHTEENTH, "large-file");
 
         assertEquals("300s..3h", report.at("/overrides/stop.done-between").asString());
         assertEquals(
@@ -315,7 +318,7 @@ class StoredFilesTest {
     void includeProgramsThatPrintTheirClocks(String name, int clocks, double secondsAhead) {
         PythonLab.assumePython();
 
-        JsonNode times = identicalReplay(name, "--run-programs").path("printedTimes");
+        JsonNode times = identicalReplay(EIGHTEENTH, name, "--run-programs").path("printedTimes");
 
         assertEquals(clocks, times.size());
         for (JsonNode time : times) {
@@ -328,15 +331,63 @@ class StoredFilesTest {
     void includeProgramsThatPrintTheirSuccessors() {
         PythonLab.assumePython();
 
-        JsonNode check = identicalReplay("printed-fingers", "--run-programs").at("/checks/0");
+        JsonNode check =
+                identicalReplay(EIGHTEENTH, "printed-fingers", "--run-programs").at("/checks/0");
 
         assertEquals("finally successors-right", check.path("name").asString());
         assertEquals(3 * (1 + 4), check.at("/judged/count").asInt());
     }
 
-    /** Replays a record of 0.17.0, asserts that the replay is identical and passes, and returns its JSON report. */
-    private JsonNode identicalReplay(String... arguments) {
-        Shell.Said said = Shell.in(directory.resolve(EIGHTEENTH))
+    @ParameterizedTest
+    @ValueSource(strings = {"three", "three/events.jsonl", "berkeley-times", "chord-ids", "shortened"})
+    void ofTheNineteenthReleaseReplayAsIdentical(String name) {
+        shell.run("replay", NINETEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    }
+
+    /** The saved clocks show 0:50, 1:10 and 1:00. If the second clock shows 1:20 instead, their average is 1:03:20. */
+    @Test
+    void keepTheOtherClocksIfOneClockChanges() {
+        Shell.Said said = shell.run("run", NINETEENTH + "/berkeley-times", "--clock", "kmc=1:20", "--json");
+
+        JsonNode round = JsonMapper.shared().readTree(said.out()).path("round");
+        assertEquals(800, round.at("/0/correction").asDouble(), 1e-3);
+        assertEquals(-1000, round.at("/1/correction").asDouble(), 1e-3);
+        assertEquals(200, round.at("/2/correction").asDouble(), 1e-3);
+    }
+
+    /** Of ten processes, p1 crashes and p5 starts. So p5 to p2 each ask all smaller numbers, and p2 tells all others. */
+    @Test
+    void keepTheCrashOfTheSmallestCoordinator() {
+        JsonNode messages = identicalReplay(NINETEENTH, "bully-smallest").at("/metrics/messages.by-type");
+
+        assertEquals(4 + 3 + 2 + 1, messages.required("Election").asInt());
+        assertEquals(9, messages.required("Coordinator").asInt());
+    }
+
+    /** The client waits 10 s for a silent member, so dsim has lengthened the run. */
+    @Test
+    void keepTheTimeForAWaitingClient() {
+        assertEquals(
+                "16s",
+                identicalReplay(NINETEENTH, "patient-client")
+                        .at("/overrides/stop.at")
+                        .asString());
+    }
+
+    /** The server sends 2 MiB to each of 20 clients, at 10 Mbit/s in all. */
+    @Test
+    void keepTheDistributionTimeOfAGroup() {
+        JsonNode metrics = identicalReplay(NINETEENTH, "group-times").path("metrics");
+
+        assertEquals(
+                20 * 2 * 8.0 * (1 << 20) / 10e6,
+                metrics.required("distribution.time.client").asDouble(),
+                0.5);
+    }
+
+    /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
+    private JsonNode identicalReplay(String release, String... arguments) {
+        Shell.Said said = Shell.in(directory.resolve(release))
                 .run(Stream.concat(Stream.of("replay", "--json"), Stream.of(arguments))
                         .toArray(String[]::new));
         said.assertSays(ExitCode.OK, "identical: ");
@@ -399,7 +450,8 @@ class StoredFilesTest {
                 FIFTEENTH,
                 SIXTEENTH,
                 SEVENTEENTH,
-                EIGHTEENTH
+                EIGHTEENTH,
+                NINETEENTH
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -427,7 +479,8 @@ class StoredFilesTest {
                 FIFTEENTH,
                 SIXTEENTH,
                 SEVENTEENTH,
-                EIGHTEENTH
+                EIGHTEENTH,
+                NINETEENTH
             })
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")
