@@ -314,11 +314,11 @@ class StoredFilesTest {
      * three clocks begin 0 s, 40 s and -10 s ahead, so they all end 10 s ahead.
      */
     @ParameterizedTest
-    @CsvSource({"printed-time, 1, 0", "printed-average, 3, 10"})
-    void includeProgramsThatPrintTheirClocks(String name, int clocks, double secondsAhead) {
+    @CsvSource({"0.17.0, printed-time, 1, 0", "0.17.0, printed-average, 3, 10", "0.18.0, printed-average, 3, 10"})
+    void includeProgramsThatPrintTheirClocks(String release, String name, int clocks, double secondsAhead) {
         PythonLab.assumePython();
 
-        JsonNode times = identicalReplay(EIGHTEENTH, name, "--run-programs").path("printedTimes");
+        JsonNode times = identicalReplay(release, name, "--run-programs").path("printedTimes");
 
         assertEquals(clocks, times.size());
         for (JsonNode time : times) {
