@@ -17,7 +17,7 @@ import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.SampleOptions;
 import dsim.scenarios.cli.option.SharedOption;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.study.PowerLawReport;
+import dsim.scenarios.sweep.PowerLawReport;
 import dsim.scenarios.workspace.UsageException;
 import java.util.List;
 import java.util.Optional;

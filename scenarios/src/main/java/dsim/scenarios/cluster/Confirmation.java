@@ -1,9 +1,9 @@
 package dsim.scenarios.cluster;
 
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.trial.RunExecutor.JudgedRun;
-import dsim.scenarios.trial.RunExecutor.Trial;
-import dsim.scenarios.trial.RunOutcome;
+import dsim.scenarios.seeds.RunExecutor.JudgedRun;
+import dsim.scenarios.seeds.RunExecutor.Trial;
+import dsim.scenarios.seeds.RunOutcome;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
 import java.util.EnumSet;

@@ -18,7 +18,7 @@ import dsim.document.Value;
 import dsim.scenarios.explore.Deviation.Kind;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
-import dsim.scenarios.trial.SeedList;
+import dsim.scenarios.seeds.SeedList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

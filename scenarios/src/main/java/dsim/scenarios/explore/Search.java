@@ -11,7 +11,7 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.trial.WorkerPool;
+import dsim.scenarios.seeds.WorkerPool;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;

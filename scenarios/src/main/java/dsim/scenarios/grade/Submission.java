@@ -17,7 +17,7 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.trial.PlanAlone;
+import dsim.scenarios.seeds.PlanAlone;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;
 import java.math.BigDecimal;

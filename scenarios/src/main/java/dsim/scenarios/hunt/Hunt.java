@@ -7,9 +7,9 @@ import com.google.common.collect.Sets;
 import dsim.check.ClientRequest;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.trial.Outcomes;
-import dsim.scenarios.trial.PlanAlone;
-import dsim.scenarios.trial.RunSummary;
+import dsim.scenarios.seeds.Outcomes;
+import dsim.scenarios.seeds.PlanAlone;
+import dsim.scenarios.seeds.RunSummary;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package dsim.scenarios.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dsim.scenarios.trial.WorkerPool;
+import dsim.scenarios.seeds.WorkerPool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dsim.scenarios.cli.record;
 
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.seeds.Journal;
 import dsim.scenarios.stored.Build;
-import dsim.scenarios.trial.Journal;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
