@@ -5,10 +5,10 @@ import com.google.common.collect.Iterables;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
 import dsim.algorithms.election.study.Elections;
+import dsim.algorithms.gossip.study.AlphaStudy;
 import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Status;
-import dsim.reports.stats.GraphSource;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.cli.console.Interruption;
@@ -49,7 +49,7 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         this.study = study;
         ParamOption.describe(spec, study.word(), study.summary());
         this.options = new RecordOptions<>(study.options(), spec);
-        if (GraphSource.Wanted.class.isAssignableFrom(study.options())) {
+        if (study.options() == AlphaStudy.Options.class) {
             graph.addTo(spec);
         } else if (study.options() == Elections.Options.class) {
             election.addTo(spec);
@@ -89,14 +89,12 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
         try (Interruption interruption = new Interruption(console)) {
             Percent percent = Percent.ticking(console, "trials");
             StudyTrials trials = new StudyTrials(
-                    console, spec.commandLine().getParseResult(), files, graph, threads, interruption, percent);
+                    console, spec.commandLine().getParseResult(), files, threads, interruption, percent);
             SingleSeed.warn(console, trials.argument("--seeds"));
             try {
                 Document report;
                 try (percent) {
-                    report = election.isGiven()
-                            ? election.measure(console, (Elections.Options) given, trials, interruption)
-                            : study.report().apply(given, trials);
+                    report = measure(given, trials, interruption);
                 }
                 if (!interruption.isWanted()) {
                     files.print(console, report);
@@ -111,6 +109,16 @@ final class StudyCommand<O extends Record> implements Callable<Integer> {
                     "interrupted after " + trials.progress() + (files.isAsked() ? ": no report was written" : ""));
             return ExitCode.INTERRUPTED;
         }
+    }
+
+    /** Measures the run, scenario or file that the user has named, or else the study's own subjects. */
+    private Document measure(O given, StudyTrials trials, Interruption interruption) {
+        if (graph.isGiven()) {
+            return graph.measure(console, (AlphaStudy.Options) given, trials, interruption);
+        } else if (election.isGiven()) {
+            return election.measure(console, (Elections.Options) given, trials, interruption);
+        }
+        return study.report().apply(given, trials);
     }
 
     /** An interrupted study is inconclusive, because a missing trial might have changed its answer. */

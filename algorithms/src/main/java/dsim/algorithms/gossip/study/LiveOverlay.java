@@ -22,7 +22,6 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.random.Seed;
-import dsim.reports.stats.GraphSource.Graphs;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Tally;
 import dsim.trace.TraceEvent;
@@ -101,7 +100,7 @@ final class LiveOverlay implements LiveObserver {
         Tally tally =
                 Tally.of(degrees.values().stream().mapToInt(Integer::intValue).toArray());
         QuotedAlpha alpha = OwnOverlay.quoted(
-                new Graphs("live network", ImmutableList.of(tally), ImmutableList.of(), ImmutableList.of()),
+                new OwnOverlay.Graphs("live network", ImmutableList.of(tally), ImmutableList.of(), ImmutableList.of()),
                 PowerLawStudy.Plan.discrete(samples, Seed.of(1)),
                 /* isTextOnly= */ false);
         Facts facts = Facts.topLevel(facts(alpha.fits()));

@@ -14,8 +14,9 @@ import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
-import dsim.reports.stats.GraphSource.Graphs;
+import dsim.random.Seed;
 import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Tally;
 import dsim.reports.wording.Fold;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,14 +26,30 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** {@code measure alpha RUN|FILE}: the α of the user's own overlay, in the form of the study's answer. */
-final class OwnOverlay {
+public final class OwnOverlay {
 
     private static final FitColumns<QuotedAlpha> COLUMNS = new FitColumns<>(row -> row);
 
+    /**
+     * The graphs of one size.
+     *
+     * @param name the run or file
+     * @param degrees the degrees of each seed's graph
+     * @param configs the parameters of the run's groups; empty for a file
+     * @param remarks sentences that the reader needs to judge the graphs
+     */
+    public record Graphs(
+            String name, ImmutableList<Tally> degrees, ImmutableList<Record> configs, ImmutableList<String> remarks) {}
+
     private OwnOverlay() {}
 
-    /** Reports on the overlays of one or several sizes, the smallest first. */
-    static Document report(List<Graphs> bySize, PowerLawStudy.Plan plan, boolean isTextOnly) {
+    /**
+     * Reports on the overlays of one or several sizes, the smallest first.
+     *
+     * @param samples the number of artificial samples for each test
+     */
+    public static Document report(List<Graphs> bySize, int samples, boolean isTextOnly) {
+        PowerLawStudy.Plan plan = PowerLawStudy.Plan.discrete(samples, Seed.of(1));
         List<QuotedAlpha> rows =
                 bySize.stream().map(graphs -> quoted(graphs, plan, isTextOnly)).toList();
         QuotedAlpha largest = rows.get(rows.size() - 1);
