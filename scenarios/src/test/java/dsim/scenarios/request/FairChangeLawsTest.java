@@ -10,6 +10,7 @@ import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,6 +9,7 @@ import com.google.common.collect.Iterables;
 import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
+import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,10 +7,10 @@ import dsim.scenarios.registry.Labs;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.Replay;
 import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,24 +27,11 @@ class OneReportLawTest {
     @TempDir
     private Path directory;
 
-    /** Asserts that a report contains each sentence of the expected report's answer. */
-    static void assertHasAnswerOf(JsonNode expected, JsonNode actual, String command) {
-        List<JsonNode> sentences = actual.path("answer").valueStream().toList();
-        assertEquals(
-                List.of(),
-                expected.path("answer")
-                        .valueStream()
-                        .filter(each -> !sentences.contains(each))
-                        .toList(),
-                command);
-        assertEquals(expected.required("summary"), actual.get("summary"), command);
-    }
-
     private void assertLaw(String command) {
         Commands dsim = new Commands(directory);
         JsonNode run = dsim.json(command + " saved");
 
-        assertHasAnswerOf(run, dsim.json("replay saved"), command);
+        Commands.assertHasAnswerOf(run, dsim.json("replay saved"), command);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,6 +14,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

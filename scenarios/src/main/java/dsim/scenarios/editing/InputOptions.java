@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.editing;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -7,21 +7,17 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import dsim.algorithms.gcd.live.Birthday;
 import dsim.algorithms.gcd.live.Identity;
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Input.Places;
-import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.request.NodeNumbers;
 import dsim.scenarios.request.Setting;
-import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.ValueList;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,16 +28,16 @@ import java.util.Set;
  * Finds the values of a scenario that the labs' {@linkplain Input inputs} set, as far as these values are no
  * parameters.
  */
-final class InputOptions {
+public final class InputOptions {
 
-    static final String IDENTITY = "--identity";
+    public static final String IDENTITY = "--identity";
 
     private static final String COUNTED = "the list sets the number of nodes, so leave out --nodes";
 
     private final Tree.Mapping scenario;
     private final Map<String, Tree.Mapping> groups;
 
-    InputOptions(Tree.Mapping scenario) {
+    public InputOptions(Tree.Mapping scenario) {
         this.scenario = scenario;
         this.groups = scenario.mappingsIn("nodes");
     }
@@ -72,11 +68,11 @@ final class InputOptions {
     }
 
     /** Whether an option is an input for which the scenario has a place. */
-    boolean has(String option) {
+    public boolean has(String option) {
         return !(placesOf(option) instanceof Places.Usual);
     }
 
-    boolean setsClocks(String option) {
+    public boolean setsClocks(String option) {
         return placesOf(option) instanceof Places.Clocks;
     }
 
@@ -283,30 +279,10 @@ final class InputOptions {
     }
 
     /** A note for the user if a valid input's value is not used exactly as it is written. */
-    Optional<String> noteOn(Edit.Given use) {
+    public Optional<String> noteOn(Edit.Given use) {
         if (setsClocks(use.option())) {
             return ClockInput.noteOn(use, groups.keySet());
         }
         return use.option().equals(IDENTITY) ? Identity.parse(use.value()).note() : Optional.empty();
-    }
-
-    /**
-     * A simulated run must not depend on today's date. So this refuses {@code --birthday}, and offers today's
-     * {@code --identity}.
-     */
-    void refuseBirthday(Console console, LocalDate today) {
-        List<String> words = new ArrayList<>(console.inputs().arguments());
-        Optional<String> birthday = Spellings.take(words, "--birthday", any -> has(IDENTITY));
-        if (birthday.isEmpty()) {
-            return;
-        }
-        String suId = Spellings.take(words, "--su-id", any -> true).orElse("1234567");
-        try {
-            words.addAll(List.of(IDENTITY, Birthday.parse(birthday.get()).daysFrom(today) + "," + suId));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("--birthday " + birthday.get() + ": " + e.getMessage());
-        }
-        throw console.refusal(
-                "--birthday would give another run on each day. Give the days from today, and your SU id:", words);
     }
 }

@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.editing;
 
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Edit.Given;

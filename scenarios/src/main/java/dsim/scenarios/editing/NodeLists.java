@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.editing;
 
 import static com.google.common.base.Preconditions.checkArgument;
 

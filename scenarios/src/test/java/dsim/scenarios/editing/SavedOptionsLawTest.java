@@ -1,4 +1,4 @@
-package dsim.scenarios.request;
+package dsim.scenarios.editing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +7,7 @@ import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.Labs;
+import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ class SavedOptionsLawTest {
     private void assertSameRun(JsonNode expected, String command) {
         JsonNode actual = dsim().json(command);
         assertEquals(expected.required("digest"), actual.get("digest"), command);
-        OneReportLawTest.assertHasAnswerOf(expected, actual, command);
+        Commands.assertHasAnswerOf(expected, actual, command);
     }
 
     @ParameterizedTest

@@ -1,9 +1,8 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.editing;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Edit.Given;
 import dsim.scenarios.model.Scenario;
@@ -17,6 +16,7 @@ import dsim.scenarios.workspace.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Applies new options to a saved run. It goes back to the scenario as it was before any option, and reads the saved and
@@ -25,9 +25,17 @@ import java.util.Optional;
  * <p>That needs a record whose options still give its stored definition, and a command that is valid. Otherwise, the
  * new options are {@linkplain EditsOnTop edits on top} of the saved scenario.
  */
-final class SavedRunChange {
+public final class SavedRunChange {
 
-    private final Console console;
+    /** Adds the options of one command to a request that has the values of {@code --set} already. */
+    @FunctionalInterface
+    public interface OptionReader {
+
+        /** {@code mayVary} tells whether a sweep tries each of an option's values. */
+        Grid grid(Request request, List<Given> options, Predicate<Given> mayVary);
+    }
+
+    private final OptionReader reader;
     private final Request request;
     private final RecordSource record;
     private final List<Given> typed;
@@ -43,8 +51,8 @@ final class SavedRunChange {
      * Prepares to apply the {@code typed} options to a request for a record, which has the values of {@code --set}
      * already.
      */
-    SavedRunChange(Console console, Request request, List<Given> typed, boolean isSweep) {
-        this.console = console;
+    public SavedRunChange(OptionReader reader, Request request, List<Given> typed, boolean isSweep) {
+        this.reader = reader;
         this.request = request;
         this.record = (RecordSource) request.source();
         this.typed = typed;
@@ -56,7 +64,7 @@ final class SavedRunChange {
     }
 
     /** Returns the changed run. The argument lists the values of {@code --vary}. */
-    Grid grid(List<String> varied) {
+    public Grid grid(List<String> varied) {
         EditsOnTop onTop = new EditsOnTop(request, newOptions);
         Optional<Grid> whole =
                 newOptions.isEmpty() ? Optional.empty() : record.beforeOptions().flatMap(this::asOneCommand);
@@ -93,10 +101,8 @@ final class SavedRunChange {
     private boolean givesStoredDefinition(Request start) {
         return new SavedOptions(request, start.tree(), List.of())
                 .oneCommandWith(List.of())
-                .flatMap(all -> new ParameterOptions(
-                                console,
-                                withSet(start, all).withEnd(record.cut().map(FaultPlan::text)))
-                        .grid(all, option -> false)
+                .flatMap(all -> reader.grid(
+                                withSet(start, all).withEnd(record.cut().map(FaultPlan::text)), all, option -> false)
                         .request()
                         .read()
                         .definition())
@@ -131,8 +137,7 @@ final class SavedRunChange {
         repeated.removeAll(newOptions);
         List<Given> added = new ArrayList<>(all);
         kept.forEach(added::remove);
-        Grid grid = new ParameterOptions(console, marked(base, repeated, added))
-                .grid(all, option -> isSweep && added.contains(option));
+        Grid grid = reader.grid(marked(base, repeated, added), all, option -> isSweep && added.contains(option));
         // --vary may override a saved option, and the delay that typed clocks assume.
         ImmutableList<Setting> settings = grid.settings().stream()
                 .filter(setting -> added.contains(setting.given())

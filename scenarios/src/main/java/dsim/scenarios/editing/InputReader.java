@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.editing;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -26,18 +26,18 @@ import java.util.function.Predicate;
  * option. Lists set the nodes first. The parameters follow, and then the other inputs, whose meaning may depend on
  * both: a starter may be an identifier.
  */
-final class InputReader {
+public final class InputReader {
 
     private final Request request;
     private final InputOptions inputs;
 
-    InputReader(Request request) {
+    public InputReader(Request request) {
         this.request = request;
         this.inputs = new InputOptions(request.tree());
     }
 
     /** The request with one node for each value of a list among the options of a command line. */
-    Request withListedNodes(List<Edit.Given> options) {
+    public Request withListedNodes(List<Edit.Given> options) {
         Set<String> names = new HashSet<>(Lists.transform(options, Edit.Given::option));
         if (request.edits().stream().anyMatch(edit -> edit.path().endsWith(".count"))) {
             names.add(ShortOption.NODES.flag());
@@ -55,7 +55,7 @@ final class InputReader {
      * @param uses all uses of the inputs
      * @param latency the value of {@code --latency}
      */
-    List<Setting> complete(
+    public List<Setting> complete(
             List<Setting> parameters, List<Edit.Given> uses, Optional<String> latency, Predicate<Edit.Given> mayVary) {
         parameters.forEach(parameter -> blaming(parameter.given(), () -> checkLimit(parameter.given(), parameters)));
         uses.forEach(use -> blaming(use, () -> checkArgument(!use.value().isBlank(), "the value is missing")));

@@ -1,4 +1,4 @@
-package dsim.scenarios.cli.option;
+package dsim.scenarios.editing;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
