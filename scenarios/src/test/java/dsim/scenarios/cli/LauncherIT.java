@@ -54,7 +54,8 @@ class LauncherIT {
         "run bully-leader-crash, true",
         "sweep bully-leader-crash, true",
         "hunt bully-leader-crash, false",
-        "measure alpha, false",
+        "measure alpha, true",
+        "measure elections, false",
         "--algorithms my.jar sweep --seeds=1..100000 mine, true",
         "explore bully-leader-crash, true"
     })
