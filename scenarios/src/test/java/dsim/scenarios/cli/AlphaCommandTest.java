@@ -258,15 +258,21 @@ class AlphaCommandTest {
     @Test
     void quotesTheMedianOfTheSingleOverlays() {
         String[] study = {"--rules", "uniform", "--sizes", "21", "--bootstrap", "0", "--seeds"};
-        double[] single = IntStream.rangeClosed(1, 5)
+        double[] bySeed = IntStream.rangeClosed(1, 5)
                 .mapToDouble(seed -> json(join(study, seed + ".." + seed))
                         .at("/overlays/0/alpha")
                         .asDouble())
-                .sorted()
                 .toArray();
+        double[] single = Arrays.stream(bySeed).sorted().toArray();
 
         JsonNode all = json(join(study, "1..5")).at("/overlays/0");
 
+        assertArrayEquals(
+                bySeed,
+                all.get("alphas").valueStream().mapToDouble(JsonNode::asDouble).toArray(),
+                1e-9);
+        assertEquals(single[0], all.get("alphaQuotedLow").asDouble(), 1e-9);
+        assertEquals(single[4], all.get("alphaQuotedHigh").asDouble(), 1e-9);
         assertEquals(single[2], all.get("alphaMedian").asDouble(), 1e-9);
         assertEquals(
                 Arrays.stream(single)

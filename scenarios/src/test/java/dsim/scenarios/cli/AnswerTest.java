@@ -278,7 +278,7 @@ class AnswerTest {
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
                 .assertSays(
                         ExitCode.OK,
-                        "Preferential attachment builds a power law, with α = 2.76 ± 0.04 for 10,000 peers");
+                        "Preferential attachment builds a power law, with α = 2.76 ± 0.16 for 10,000 peers");
     }
 
     @Test
@@ -293,7 +293,7 @@ class AnswerTest {
                         "--sizes",
                         "30,500",
                         "--seeds=1..5")
-                .assertSays(ExitCode.OK, "for 500 peers (discrete fit, p");
+                .assertSays(ExitCode.OK, "for 500 peers (discrete fit", "of 5 overlays");
     }
 
     @Test

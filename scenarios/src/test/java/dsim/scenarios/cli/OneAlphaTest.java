@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -39,8 +41,8 @@ class OneAlphaTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"1..5", "1..4"})
-    void showsOneValueForEachOverlay(String seeds) throws IOException {
+    @CsvSource({"1..5, true", "1..4, false", "1..1, false"})
+    void showsOneValueForEachOverlay(String seeds, boolean hasExactLaw) throws IOException {
         String terminal = run(
                 "measure alpha --rules top-half,preferential --attractiveness 0 --sizes 1001 --brief --html a.html --seeds "
                         + seeds);
@@ -50,11 +52,17 @@ class OneAlphaTest {
                 new ObjectMapper().readTree(directory.resolve("a.json")).get("overlays");
         String topHalf = Numbers.fixed(overlays.at("/0/alphaUsual").asDouble(), 2);
         String preferential = Numbers.fixed(overlays.at("/1/alphaMedian").asDouble(), 2);
-        assertEquals(Set.of(topHalf, preferential), found("([1-9]\\d*\\.\\d\\d)", terminal));
+        Set<String> printed = new HashSet<>(Set.of(topHalf, preferential));
+        if (hasExactLaw) {
+            printed.add(Numbers.fixed(overlays.at("/1/alphaLaw").asDouble(), 2));
+        }
+        assertEquals(printed, found("([1-9]\\d*\\.\\d\\d)", terminal));
         assertEquals(Set.of(topHalf, preferential), found("α\\h=\\h(\\d+\\.\\d\\d)", page));
         assertEquals(Set.of(preferential), found(">fit[^<]*α = (\\d+\\.\\d\\d)", page));
         assertEquals(
-                Set.of(Numbers.fixed(overlays.at("/1/pMedian").asDouble(), 2)),
+                overlays.at("/1/overlays").asInt() == 1
+                        ? Set.of(Numbers.fixed(overlays.at("/1/pMedian").asDouble(), 2))
+                        : Set.of(),
                 found("fit, p\\h=\\h([\\d.]+)", terminal + page));
         assertEquals(3, overlays.at("/1/alphaTheory").asDouble());
     }
@@ -108,6 +116,19 @@ class OneAlphaTest {
 
         double miss = grown.get("alphaTheory").asDouble() - ofSamples;
         assertEquals(ofSamples, grown.get("alphaMedian").asDouble(), miss / 5);
+    }
+
+    @Test
+    void givesEachSeedOfAScenarioTheAlphaOfItsOwnRun() {
+        String study = "measure alpha gossip-lab --attach uniform --sizes 12 --messages 1 --bootstrap 0 --seeds ";
+
+        JsonNode all = json(study + "1..5").at("/overlays/0");
+
+        assertEquals(json(study + "4..4").at("/overlays/0/alphaQuoted"), all.at("/alphas/3"));
+        DoubleSummaryStatistics fits =
+                all.get("alphas").valueStream().mapToDouble(JsonNode::asDouble).summaryStatistics();
+        assertEquals(fits.getMin(), all.get("alphaQuotedLow").asDouble());
+        assertEquals(fits.getMax(), all.get("alphaQuotedHigh").asDouble());
     }
 
     @Test

@@ -100,13 +100,13 @@ class OneValueTest {
             String rule = "--rules " + oneOf(random, "top-half", "top-half-exclusive", "uniform", "preferential")
                     + " --attractiveness 0 --links " + random.nextInt(1, 4) + " --sizes " + random.nextInt(20, 100);
             return "measure alpha " + oneOf(random, rule, rule, "gossip-lab --sizes " + random.nextInt(6, 13))
-                    + " --bootstrap 0 --seeds " + seed + ".." + (seed + random.nextInt(3));
+                    + " --bootstrap 0 --seeds " + seed + ".." + (seed + 2 * random.nextInt(4));
         });
     }
 
     @ParameterizedTest
     @MethodSource("overlays")
-    void alphaAndItsSpread(String command) throws IOException {
+    void alphaAndItsInterval(String command) throws IOException {
         String brief = run(command + " --brief");
         String details = run(command + " --details --html r.html --csv r.csv");
 
@@ -115,10 +115,14 @@ class OneValueTest {
         assertTrue(row.find(), brief);
         JsonNode json = new ObjectMapper().readTree(read("r.json")).at("/overlays/0");
         assertEquals(Double.parseDouble(row.group(3)), json.path("alphaQuoted").asDouble(0), 0.0051);
-        assertEquals(
-                row.group(4) == null ? 0 : Double.parseDouble(row.group(4)),
-                json.path("alphaQuotedSpread").asDouble(0),
-                0.0051);
+        assertEquals(json.hasNonNull("alphaQuotedLow"), row.group(4) != null);
+        if (row.group(4) != null) {
+            double alpha = json.get("alphaQuoted").asDouble();
+            double margin = Math.max(
+                    alpha - json.get("alphaQuotedLow").asDouble(),
+                    json.get("alphaQuotedHigh").asDouble() - alpha);
+            assertEquals(Math.max(margin, 0.01), Double.parseDouble(row.group(4)), 0.0051);
+        }
         assertEquals(
                 row.group(1) == null ? "discrete" : "usual",
                 json.get("alphaQuotedFit").asString());

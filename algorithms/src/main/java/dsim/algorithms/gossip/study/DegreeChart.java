@@ -28,22 +28,22 @@ final class DegreeChart {
                 "",
                 "Degrees of " + Numbers.counted(fits.peers(), "peer") + ": " + quoted.name(),
                 "degree x",
-                fits.alpha().map(MedianAlpha::degrees).orElse(fits.tally()));
-        String caption = subject(fits) + "The result is " + quoted.phrase() + ". ";
+                fits.alpha().map(alpha -> alpha.middle().degrees()).orElse(fits.tally()));
+        String caption = subject(fits) + "The result is " + quoted.phrase() + ".";
         if (quoted.conclusion().rulesOutPowerLaw()) {
-            chart.caption(caption + "The degrees follow no power law, so no line is drawn.");
+            chart.caption(caption + " The degrees follow no power law, so no line is drawn.");
         } else if (quoted.conclusion() == QuotedAlpha.Conclusion.TOO_SMALL) {
-            chart.caption(caption + "The tail is too short to show a power law, so no line is drawn.");
+            chart.caption(caption + " The tail is too short to show a power law, so no line is drawn.");
         } else {
-            MedianAlpha alpha = fits.alpha().orElseThrow();
-            double xMin = alpha.study().fit().xMin();
-            chart.with(line("fit, α = " + quoted.value().orElseThrow(), alpha.median(), alpha));
+            TestedOverlay middle = fits.alpha().orElseThrow().middle();
+            double xMin = middle.study().fit().xMin();
+            chart.with(line(
+                    "fit, α = " + quoted.value().orElseThrow(), quoted.number().orElseThrow(), middle));
             quoted.theory()
                     .ifPresent(theory -> chart.with(
-                            line("slope of theory: " + quoted.theoryText().orElseThrow(), theory, alpha)));
-            chart.at(xMin, "x_min = " + Numbers.exact(xMin))
-                    .caption(caption + "A p-value below " + Numbers.exact(Bootstrap.REJECTED_BELOW)
-                            + " rejects the power law.");
+                            line("slope of theory: " + quoted.theoryText().orElseThrow(), theory, middle)));
+            String test = " A p-value below " + Numbers.exact(Bootstrap.REJECTED_BELOW) + " rejects the power law.";
+            chart.at(xMin, "x_min = " + Numbers.exact(xMin)).caption(caption + (fits.overlays() == 1 ? test : ""));
         }
         return Optional.of(chart.build());
     }
@@ -56,10 +56,10 @@ final class DegreeChart {
     }
 
     /** A power law over the tail of the median overlay, which begins at the observed share. */
-    private static Series line(String name, double exponent, MedianAlpha alpha) {
-        PowerLawFit fit = alpha.study().fit();
+    private static Series line(String name, double exponent, TestedOverlay overlay) {
+        PowerLawFit fit = overlay.study().fit();
         PowerLaw law = new PowerLaw(Scale.DISCRETE, exponent, fit.xMin());
-        double span = alpha.degrees().value(alpha.degrees().distinct() - 1) / fit.xMin();
+        double span = overlay.degrees().value(overlay.degrees().distinct() - 1) / fit.xMin();
         double[] x = IntStream.rangeClosed(0, CURVE_POINTS)
                 .mapToDouble(i -> fit.xMin() * StrictMath.pow(span, (double) i / CURVE_POINTS))
                 .toArray();

@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import dsim.algorithms.gossip.history.QuotedFit;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.algorithms.gossip.protocol.PeerConfig;
@@ -67,15 +68,17 @@ public final class OwnOverlay {
     /** The answer, the chart and the tables for some overlays, the smallest first. */
     static ImmutableList<Section> sections(List<QuotedAlpha> rows, List<String> remarks) {
         QuotedAlpha largest = rows.get(rows.size() - 1);
-        ImmutableList<String> sentences = Stream.concat(
-                        Stream.of(AlphaAnswer.sentence("This network", largest)), remarks.stream())
+        ImmutableList<String> sentences = Streams.concat(
+                        Stream.of(AlphaAnswer.sentence("This network", largest)),
+                        AlphaAnswer.adviceOnSeeds(rows).stream(),
+                        remarks.stream())
                 .distinct()
                 .collect(toImmutableList());
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(
                 new Answer(sentences, ImmutableList.of(AlphaTable.of(rows, "overlay", Fold.NEVER))).leadingWith(1));
         DegreeChart.of(largest).ifPresent(sections::add);
-        return sections.add(AlphaTable.of(rows, "overlay", ""), Fold.MARK, otherFits(rows))
+        return sections.add(AlphaTable.of(rows, "overlay", ""), Fold.MARK, otherFits(rows), COLUMNS.alphas(rows))
                 .build();
     }
 
@@ -83,7 +86,7 @@ public final class OwnOverlay {
         boolean isEven = graphs.degrees().stream().allMatch(QuotedFit::isEven);
         OverlayFits fits = OverlayFits.of(
                 graphs.degrees(), isEven ? OverlayFits.Shape.EVEN : OverlayFits.Shape.OPEN, plan, isTextOnly);
-        return new QuotedAlpha(graphs.name(), fits, fits.alpha().isEmpty(), theory(graphs.configs()));
+        return new QuotedAlpha(graphs.name(), fits, fits.alpha().isEmpty(), theory(graphs.configs()), Optional.empty());
     }
 
     /** The exponent of theory, if all of dsim's peers in the run choose their neighbours by the same rule. */

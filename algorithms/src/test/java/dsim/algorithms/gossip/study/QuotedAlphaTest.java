@@ -8,6 +8,7 @@ import dsim.reports.stats.Tally;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
@@ -54,7 +55,8 @@ class QuotedAlphaTest {
         return Stream.generate(() -> degrees(grown(peers, isPreferential), peers, change))
                 .limit(OVERLAYS)
                 .map(degrees -> OverlayFits.of(List.of(degrees), OverlayFits.Shape.OPEN, plan, true))
-                .map(fits -> new QuotedAlpha("file", fits, false, OptionalDouble.empty()).conclusion())
+                .map(fits ->
+                        new QuotedAlpha("file", fits, false, OptionalDouble.empty(), Optional.empty()).conclusion())
                 .filter(QuotedAlpha.Conclusion.EXPONENTIAL::equals)
                 .count();
     }

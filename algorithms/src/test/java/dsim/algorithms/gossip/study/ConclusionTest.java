@@ -1,0 +1,98 @@
+package dsim.algorithms.gossip.study;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithms.gossip.study.QuotedAlpha.Conclusion;
+import dsim.reports.stats.Bootstrap;
+import dsim.reports.stats.PowerLawFit;
+import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Scale;
+import dsim.reports.stats.Tally;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The vote of the overlays. Each letter stands for one overlay: y passes the test, r is rejected, and s has a short tail. A capital letter
+ * means that all its degrees together are exponential.
+ */
+class ConclusionTest {
+
+    private static final Tally LONG_TAIL = falling(1000);
+    private static final Tally SHORT_TAIL = falling(20);
+
+    /** The number of peers with degree k falls like k to the power of −3. */
+    private static Tally falling(int leaves) {
+        Map<Double, Long> peers = new TreeMap<>();
+        for (double k = 1; leaves / (k * k * k) >= 0.5; k++) {
+            peers.put(k, Math.round(leaves / (k * k * k)));
+        }
+        return Tally.ofCounts(peers);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rryyy, r, POWER_LAW, 3/5",
+        "yyrrr, y, REJECTED, 2/5",
+        "yyrr, y, POWER_LAW, 2/4",
+        "yyrr, r, REJECTED, 2/4",
+        "SSRrr, r, EXPONENTIAL, 0/5",
+        "SSrrr, r, REJECTED, 0/5",
+        "YYYRR, Y, POWER_LAW, 3/5",
+        "R, R, REJECTED, 0/1",
+        "sssss, s, TOO_SMALL,"
+    })
+    void isTheMostFrequentConclusion(String voters, char middle, Conclusion expected, String passed) {
+        QuotedAlpha alpha = quoted(voters, middle, OptionalDouble.empty(), Optional.empty());
+
+        assertEquals(expected, alpha.conclusion());
+        assertEquals(Optional.ofNullable(passed), alpha.passed("/"));
+    }
+
+    @Test
+    void isNeverExponentialWhereTheoryHasAPowerLaw() {
+        QuotedAlpha alpha = quoted("RRRRR", 'R', OptionalDouble.of(3), Optional.empty());
+
+        assertEquals(Conclusion.APPROXIMATE, alpha.conclusion());
+    }
+
+    @Test
+    void followsTheExactLawInsteadOfTheVote() {
+        QuotedAlpha alpha = quoted("rrrrr", 'r', OptionalDouble.of(3), Optional.of(new Exponent(3, Optional.empty())));
+
+        assertEquals(Conclusion.POWER_LAW, alpha.conclusion());
+        assertEquals(Optional.empty(), alpha.passed("/"));
+    }
+
+    private static QuotedAlpha quoted(String voters, char middle, OptionalDouble theory, Optional<Exponent> law) {
+        MedianAlpha alpha = new MedianAlpha(
+                ImmutableList.of(),
+                new Exponent(3, Optional.empty()),
+                Optional.empty(),
+                overlay(middle),
+                voters.chars().mapToObj(ConclusionTest::overlay).collect(toImmutableList()));
+        OverlayFits fits = new OverlayFits(
+                voters.length(),
+                OverlayFits.Shape.OPEN,
+                LONG_TAIL,
+                Optional.of(alpha.middle().study()),
+                ImmutableList.of(),
+                Optional.of(alpha));
+        return new QuotedAlpha("overlays", fits, false, theory, law);
+    }
+
+    private static TestedOverlay overlay(int letter) {
+        int kind = Character.toLowerCase(letter);
+        Tally degrees = kind == 's' ? SHORT_TAIL : LONG_TAIL;
+        Bootstrap test = new Bootstrap(kind == 'r' ? 0 : 0.5, 100, Optional.empty());
+        PowerLawStudy study =
+                PowerLawStudy.of(degrees, PowerLawFit.from(Scale.DISCRETE, degrees, 1), Optional.of(test));
+        return new TestedOverlay(degrees, study, Character.isUpperCase(letter));
+    }
+}

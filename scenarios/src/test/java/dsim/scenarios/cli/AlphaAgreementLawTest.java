@@ -1,0 +1,128 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * Forty students run {@code measure alpha}, each with five seeds of their own. Their intervals contain the true values, and they reach the
+ * same conclusion. Use {@code -Dseed} for other students.
+ */
+@Tag("proof")
+class AlphaAgreementLawTest {
+
+    private static final int STUDENTS = 40;
+    private static final int SEEDS = 5;
+    private static final int LINKS = 2;
+    private static final long FIRST_SEED = 2001 + STUDENTS * SEEDS * Long.getLong("seed", 0);
+
+    /** If 94 % of the intervals are right, a smaller share of 40 is right once in 2,000 times. */
+    private static final double RIGHT_INTERVALS_MIN = 0.8;
+
+    private static final double RIGHT_CONCLUSIONS_MIN = 0.95;
+
+    @TempDir
+    private Path directory;
+
+    /** The exact law needs no bootstrap. If that law were not fitted, the conclusion would be "untested". */
+    @ParameterizedTest
+    @CsvSource({"0, 2000, 3", "-1, 10000, 2.5"})
+    void studentsOfPreferentialAttachmentConfirmTheory(int attractiveness, int peers, double theory) {
+        String study = "--rules preferential --attractiveness=" + attractiveness + " --sizes " + peers;
+
+        List<JsonNode> rows = ofStudents(study + " --bootstrap 0");
+
+        assertAgreement(study, rows, "yes");
+        assertShare("theory", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaLaw", theory));
+        assertShare(
+                "refit",
+                1,
+                rows,
+                row -> Math.abs(row.get("alphaLaw").asDouble() - exactExponent(row.get("degrees"))) <= 0.03);
+    }
+
+    @Test
+    void studentsOfUniformAttachmentFindNoPowerLaw() {
+        String study = "--rules uniform --sizes 1001";
+
+        assertAgreement(study, ofStudents(study), "no");
+    }
+
+    /** The median of 1,000 other overlays stands for the true median. */
+    private void assertAgreement(String study, List<JsonNode> rows, String conclusion) {
+        double median =
+                row(study + " --bootstrap 0", 1, 1000).get("alphaQuoted").asDouble();
+        assertShare("interval", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaQuoted", median));
+        assertShare(
+                "conclusion",
+                RIGHT_CONCLUSIONS_MIN,
+                rows,
+                row -> row.get("verdictQuoted").asString().equals(conclusion));
+    }
+
+    private static void assertShare(String law, double least, List<JsonNode> rows, Predicate<JsonNode> holds) {
+        long count = rows.stream().filter(holds).count();
+        assertTrue(count >= least * STUDENTS, law + " holds for " + count + " of " + STUDENTS + " students");
+    }
+
+    private static boolean contains(JsonNode row, String field, double value) {
+        return row.get(field + "Low").asDouble() <= value
+                && value <= row.get(field + "High").asDouble();
+    }
+
+    /** Tries each exponent from 2.01 to 4 on the pooled degrees, and returns the most likely one. */
+    private static double exactExponent(JsonNode peersByDegree) {
+        double best = 0;
+        double bestLikelihood = Double.NEGATIVE_INFINITY;
+        for (int hundredths = 201; hundredths <= 400; hundredths++) {
+            double likelihood = logLikelihood(peersByDegree, hundredths / 100.0);
+            if (likelihood > bestLikelihood) {
+                best = hundredths / 100.0;
+                bestLikelihood = likelihood;
+            }
+        }
+        return best;
+    }
+
+    /** By Dorogovtsev, Mendes and Samukhin, P(m) = (α − 1)/(m + a + α − 1), and P(k + 1) = P(k) (k + a)/(k + a + α). */
+    private static double logLikelihood(JsonNode peersByDegree, double alpha) {
+        double a = LINKS * (alpha - 3);
+        double share = (alpha - 1) / (LINKS + a + alpha - 1);
+        int k = LINKS;
+        double sum = 0;
+        for (String degree : peersByDegree.propertyNames()) {
+            for (; k < Integer.parseInt(degree); k++) {
+                share *= (k + a) / (k + a + alpha);
+            }
+            sum += peersByDegree.get(degree).asDouble() * Math.log(share);
+        }
+        return sum;
+    }
+
+    private List<JsonNode> ofStudents(String study) {
+        return IntStream.range(0, STUDENTS)
+                .mapToObj(student -> row(study, FIRST_SEED + (long) SEEDS * student, SEEDS))
+                .toList();
+    }
+
+    private JsonNode row(String study, long first, int seeds) {
+        String command =
+                String.format(Locale.ROOT, "measure alpha %s --seeds %d..%d --json", study, first, first + seeds - 1);
+        Shell.Said said = Shell.in(directory).run(command.split(" ", -1));
+        said.assertSays(ExitCode.OK);
+        return new ObjectMapper().readTree(said.out()).at("/overlays/0");
+    }
+}

@@ -1,0 +1,88 @@
+package dsim.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** {@code measure alpha} gives a ± and fits the exact law only where they can be trusted. */
+class AlphaCertaintyTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "--rules uniform --sizes 21 --seeds 1..1, false, false",
+        "--rules uniform --sizes 21 --seeds 1..4, false, true",
+        "--rules uniform --sizes 21 --seeds 1..5, true, false",
+        "gossip-lab --attach uniform --sizes 12 --messages 1 --seeds 1..2, false, true",
+        "'--rules uniform --sizes 21,1001 --seeds 1..5', false, false"
+    })
+    void printsAMarginFromFiveSeedsOnUnlessTheRowSaysNo(String study, boolean hasMargin, boolean advisesSeeds) {
+        String text = measure(study + " --brief").replaceAll("[\\h\\s]+", " ");
+
+        assertEquals(hasMargin, Pattern.compile("± ?\\d").matcher(text).find(), text);
+        assertEquals(advisesSeeds, text.contains("five seeds"), text);
+    }
+
+    /** Theory has 3 + a/m with m = 2 links. */
+    @Test
+    void writesTheExactLawAndTheConclusionIntoJsonAndCsv() throws IOException {
+        String json = measure("--rules preferential,uniform --attractiveness=-1,0,2 --sizes 1001 --json --csv a.csv");
+
+        JsonNode rows = new ObjectMapper().readTree(json).get("overlays");
+        assertEquals(List.of("yes", "yes", "yes", "no"), rows.findValuesAsString("verdictQuoted"));
+        double[] theory = {2.5, 3, 4};
+        for (int i = 0; i < theory.length; i++) {
+            JsonNode row = rows.get(i);
+            assertTrue(row.get("alphaLawLow").asDouble() < theory[i], row.toString());
+            assertTrue(row.get("alphaLawHigh").asDouble() > theory[i], row.toString());
+            assertEquals(theory[i], row.get("alphaLaw").asDouble(), 0.15);
+        }
+        assertTrue(rows.at("/3/alphaLaw").isNull());
+        List<String> csv = Files.readAllLines(directory.resolve("a.csv"));
+        assertTrue(csv.get(1).matches(".*(,[\\d.]+){2},yes(,[\\d.]+){3}"), csv.get(1));
+        assertTrue(csv.get(4).endsWith(",no,,,"), csv.get(4));
+    }
+
+    @Test
+    void showsTheExactLawInTheFirstChart() throws IOException {
+        measure("--rules preferential --attractiveness 0 --sizes 12,1001 --seeds 1..5 --html a.html");
+
+        String page = Files.readString(directory.resolve("a.html"));
+        assertTrue(page.substring(page.indexOf("<svg"), page.indexOf("</svg>")).contains("exact law"));
+    }
+
+    @ParameterizedTest
+    @Tag("proof")
+    @ValueSource(strings = {"--rules preferential --attractiveness 0 --list-limit 20", "gossip-ten-thousand"})
+    void fitsNoExactLawToShortListsOrToTheUsersOverlay(String study) {
+        JsonNode row = new ObjectMapper()
+                .readTree(measure(study + " --sizes 1000 --seeds 1..5 --json"))
+                .at("/overlays/0");
+
+        assertEquals(1000, row.get("peers").asInt());
+        assertTrue(row.get("alphaLaw").isNull(), row.toString());
+    }
+
+    private String measure(String arguments) {
+        Shell.Said said = Shell.in(directory).run(("measure alpha --bootstrap 0 " + arguments).split(" ", -1));
+        said.assertSays(ExitCode.OK);
+        return said.out();
+    }
+}
