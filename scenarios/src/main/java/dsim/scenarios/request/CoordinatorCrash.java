@@ -2,6 +2,7 @@ package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
+import dsim.actor.Address;
 import dsim.fault.Target;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Group;
@@ -18,16 +19,35 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Keeps the textbook's exercise intact with other ids or another order: the coordinator crashes, and a survivor starts.
+ * Keeps the textbook's exercise intact under the user's options: the coordinator crashes, and a survivor starts.
+ *
+ * <ol>
+ *   <li>With {@code --order smallest}, the lab crashes p1 instead of its last process.
+ *   <li>With {@code --ids}, the first listed survivor starts, in any scenario whose leader crashes.
+ *   <li>A {@code --crash} of the coordinator before the election replaces the lab's crash, if one of the two crashes
+ *       would find the coordinator down and have no effect. The starter stays the same.
+ *   <li>If a {@code --crash} takes the default starter down for good, the first running process starts. That is needed
+ *       only if no probe or restart would begin an election.
+ * </ol>
+ *
+ * <p>A starter or a fault that the user has set stays as it is. Beside random faults, a planned fault may be idle, so
+ * the last two rules do not apply there.
  */
 final class CoordinatorCrash {
 
     private static final String LAB = "bully-coordinator-collapses";
+    private static final String REMOVAL = "faults[0]=";
 
     private CoordinatorCrash() {}
 
     /** The edits that a request needs; empty if its crash and its starter are right, or are the user's own choice. */
     static List<Edit> edits(Request request) {
+        List<Edit> edits = new ArrayList<>(forNodes(request));
+        edits.addAll(forCrashes(request.with(edits)));
+        return edits;
+    }
+
+    private static List<Edit> forNodes(Request request) {
         if (request.edits().stream().noneMatch(edit -> edit.isWithin("nodes"))) {
             return List.of();
         }
@@ -39,8 +59,7 @@ final class CoordinatorCrash {
 
     /** The shipped lab crashes its last process, but p1 leads if the smallest number wins. */
     private static List<Edit> crashOfSmallest(Request request, Tree.Mapping scenario) {
-        boolean crashesFollower = request.source().setAside().isShipped()
-                && scenario.text("scenario").orElse("").equals(LAB)
+        boolean crashesFollower = isLab(request)
                 && scenario.mappingsIn("nodes").keySet().equals(ImmutableSet.of("p"))
                 && allGroupsHave(scenario, "order", "smallest")
                 && !isEdited(request, "faults[0].crash")
@@ -106,6 +125,44 @@ final class CoordinatorCrash {
                 .anyMatch(entry -> entry.fault().targets().contains(new Target.Holders("leader")));
     }
 
+    private static List<Edit> forCrashes(Request request) {
+        if (RunLength.faults(request.allEdits()).isEmpty() || !isLab(request) || isSetByPath(request, "faults")) {
+            return List.of();
+        }
+        Optional<Scenario> planned = request.read()
+                .scenario()
+                .filter(scenario ->
+                        scenario.chaos().isEmpty() && scenario.workload().size() == 1);
+        if (planned.isEmpty()) {
+            return List.of();
+        }
+        TypedCrashes crashes = new TypedCrashes(request, planned.get(), listedCoordinator(request.tree()));
+        List<Edit> edits = new ArrayList<>();
+        if (crashes.replaceLabsCrash()) {
+            edits.add(Edit.ofDsim(REMOVAL));
+        }
+        // Without the lab's crash, 'else' may choose another starter.
+        Address starter = crashes.starter();
+        Scenario changed = request.with(edits).read().scenario().orElse(planned.get());
+        if (hasDefaultStarter(request) && !changed.workload().get(0).nodes().contains(starter)) {
+            edits.add(Edit.ofDsim("workload[0].node=" + starter.host()));
+        }
+        return edits;
+    }
+
+    /** {@code --starter} removes the request's {@code else}. */
+    private static boolean hasDefaultStarter(Request request) {
+        return request.tree().mappingsIn("workload").values().stream()
+                        .allMatch(each -> each.value("else").isPresent())
+                && !isSetByPath(request, "workload[0].node")
+                && !isSetByPath(request, "workload[0].else");
+    }
+
+    private static boolean isLab(Request request) {
+        return request.source().setAside().isShipped()
+                && request.tree().text("scenario").orElse("").equals(LAB);
+    }
+
     private static boolean allGroupsHave(Tree.Mapping scenario, String parameter, String value) {
         return scenario.mappingsIn("nodes").values().stream()
                 .allMatch(group -> group.text("params", parameter).orElse("").equals(value));
@@ -113,7 +170,19 @@ final class CoordinatorCrash {
 
     /** Whether an edit has changed the value at a path, be it a part of the value or the entry around it. */
     private static boolean isEdited(Request request, String path) {
+        return request.allEdits().stream().anyMatch(edit -> changes(edit, path));
+    }
+
+    /** Like {@link #isEdited}, for the user's own paths. A saved run may have lost the lab's crash already. */
+    private static boolean isSetByPath(Request request, String path) {
         return request.allEdits().stream()
-                .anyMatch(edit -> edit.isWithin(path) || TreePath.contains(edit.path(), path));
+                .filter(edit -> edit.author() == Edit.Author.USER
+                        ? edit.given().namesPath()
+                        : edit.toString().equals(REMOVAL))
+                .anyMatch(edit -> changes(edit, path));
+    }
+
+    private static boolean changes(Edit edit, String path) {
+        return edit.isWithin(path) || TreePath.contains(edit.path(), path);
     }
 }

@@ -90,6 +90,106 @@ class TextbookBullyLawTest {
         assertThat(run.get("answer").toString()).as(options).contains("p" + starter + " starts");
     }
 
+    @Tag("proof")
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6, 7, 8, 9, 10})
+    void takesEveryCrashBeforeTheElection(int n) {
+        // Each size takes a crash for good, and one of the outages.
+        List<String> forGood = List.of("500ms", "1s", "1999ms");
+        List<String> outages = List.of("100ms+200ms", "500ms+500ms", "500ms+1s", "1s+10s");
+
+        assertLawOfCrashes(n, List.of(forGood.get(n % forGood.size()), outages.get(n % outages.size())));
+    }
+
+    private void assertLawOfCrashes(int n, List<String> times) {
+        List<Integer> numbers = IntStream.rangeClosed(1, n).boxed().toList();
+        List<Integer> ids =
+                new Random(n).ints(0, 100).distinct().limit(n).boxed().toList();
+        for (String order : List.of("largest", "smallest")) {
+            for (String time : times) {
+                assertEachCrash("--order " + order + " --nodes " + n, bestFirst(numbers, order), time);
+                assertEachCrash("--order " + order + " --ids " + Joiner.on(',').join(ids), bestFirst(ids, order), time);
+            }
+        }
+    }
+
+    private void assertEachCrash(String options, List<Integer> ranking, String time) {
+        boolean returns = time.contains("+");
+        // After an outage that ends before 1 s, the lab crashes the coordinator again.
+        boolean coordinatorReturns = returns && !time.equals("100ms+200ms");
+        for (String target : List.of("leader", "p" + ranking.get(0))) {
+            assertCrash(options + " --crash " + target + "@" + time, ranking, coordinatorReturns ? 0 : 1, !returns);
+        }
+        if (ranking.size() > 3 || returns) { // otherwise, a lone survivor has nobody to agree with
+            for (int rank = 1; rank < ranking.size(); rank++) {
+                String crash = " --crash " + ranking.get(rank) + "@" + time;
+                assertCrash(options + crash, ranking, rank == 1 && !returns ? 2 : 1, false);
+            }
+        }
+    }
+
+    private void assertCrash(String options, List<Integer> ranking, int rankOfWinner, boolean isTextbooks) {
+        JsonNode run = json("run " + LAB + options);
+
+        assertThat(run.get("elections").findValuesAsString("leader"))
+                .as(options)
+                .endsWith("p" + ranking.get(rankOfWinner));
+        if (isTextbooks) {
+            int d = ranking.indexOf(
+                    Integer.valueOf(run.at("/elections/0/node").asString().substring(1)));
+            assertThat(run.at("/metrics/election.messages/value").asInt())
+                    .as(options)
+                    .isEqualTo(d * d + ranking.size() - 1);
+        }
+    }
+
+    /** Each running process from the starter on asks all higher ones, the running ones answer, and n − 1 hear the result. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --order smallest --crash p1@500ms                          | p5 | 25
+        --ids 0,1,2,3,4,5,6,7 --starter 4 --crash 7@500ms          | p4 | 16
+        --ids 1,2,3,4,5,6,7,8 --starter 5 --crash p8@1s+10s        | p5 | 23
+        --nodes 5 --crash p5@1s+10s                                | p1 | 24
+        --set workload[0].node=p8 --crash leader@500ms             | p8 | 13
+        --crash p5@500ms                                           | p1 | 77
+        --crash p1,p5,p10@500ms                                    | p2 | 61
+        """)
+    void takesTheUsersCrash(String options, String starter, int messages) {
+        JsonNode run = json("run " + LAB + options);
+
+        assertThat(run.at("/elections/0/node").asString()).isEqualTo(starter);
+        assertThat(run.at("/metrics/election.messages/value").asInt()).isEqualTo(messages);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --starter 5 --crash p5@500ms                   | fail
+        --set workload[0].node=p3 --crash p3@500ms     | fail
+        --crash p10@2s                                 | vacuous
+        --set faults[0].at=1500ms --crash p10@500ms    | vacuous
+        """)
+    void keepsTheUsersOwnChoice(String options, String verdict) {
+        Shell.Said said = Shell.in(directory).run(("run " + LAB + options + " --json").split(" ", -1));
+
+        assertThat(JsonMapper.shared().readTree(said.out()).get("verdict").asString())
+                .isEqualTo(verdict);
+    }
+
+    /** The digests are from 0.18.0, in which these runs pass. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --crash p9,p10@1500ms                                                      | 5d9883c8840a7d189b16a9eef90ec638
+        --crash p10@100ms+200ms                                                    | 53f2832e0b0a83b3b51ae3c08f90b39c
+        --crash p5@500ms+10s                                                       | 30862244cd4d6516b716cab49eac62e4
+        --crash p5@500ms --crash p3@3s+1s                                          | 3ad05ac041659858d166e9694e0a7927
+        --set faults[0].may-be-idle=true --crash p10@500ms                         | e6f0fbefdb1ce6db9551662d97c1dcc5
+        --probe-every 100ms --answer-within 200ms --until 9s --crash leader@1900ms | d3e0ca06b0d3f3f38fe1a61b7c265356
+        --probe-every 1s --until 9s --crash p5@500ms                               | 6473574449a12dd64048ac04dfb8e941
+        """)
+    void keepsRunsThatNeedNoHelp(String options, String digest) {
+        assertThat(json("run " + LAB + options).get("digest").asString()).isEqualTo(digest);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         bully-coordinator-collapses --ids 3,9,5,7 --crash 3@500ms                  | p5 | p7

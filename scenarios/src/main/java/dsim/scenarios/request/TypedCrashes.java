@@ -1,0 +1,106 @@
+package dsim.scenarios.request;
+
+import dsim.actor.Address;
+import dsim.fault.FaultSchedule;
+import dsim.fault.Target;
+import dsim.scenarios.compile.ShortFault;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.PlannedAction;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.yaml.Tree;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The values of {@code --crash} in the textbook's exercise. {@link CoordinatorCrash} states the rules. */
+final class TypedCrashes {
+
+    private static final String LEADER = "leader";
+
+    private final Scenario planned;
+    private final List<ShortFault> crashes;
+    private final FaultSchedule.Entry labsCrash;
+    private final PlannedAction election;
+
+    /** The word by which the lab's crash names the coordinator. */
+    private final String labsTarget;
+
+    private final String coordinator;
+    private final boolean hasProbes;
+
+    /**
+     * Compares the crashes of a request with the lab's plan.
+     *
+     * @param planned has the lab's crash as its first fault
+     * @param listedCoordinator the coordinator among the processes of {@code --ids}
+     */
+    TypedCrashes(Request request, Scenario planned, Optional<String> listedCoordinator) {
+        Tree.Mapping tree = request.tree();
+        this.planned = planned;
+        this.crashes = RunLength.faults(request.allEdits()).stream()
+                .filter(fault -> fault.option() == ShortOption.CRASH)
+                .map(crash -> crash.renamed(word -> NodeNumbers.name(word, tree)))
+                .toList();
+        this.labsCrash = planned.faults().entries().get(0);
+        this.election = planned.workload().get(0);
+        this.labsTarget = labsCrash.fault().targets().get(0) instanceof Target.Nodes nodes
+                ? nodes.addresses().get(0).host()
+                : LEADER;
+        this.coordinator = listedCoordinator.orElse(labsTarget);
+        this.hasProbes = tree.mappingsIn("nodes").values().stream()
+                .anyMatch(
+                        group -> !group.text("params", "probe-every").orElse("").equals("never"));
+    }
+
+    boolean replaceLabsCrash() {
+        return crashes.stream().anyMatch(crash -> makesLabsCrashIdle(crash) || isMadeIdle(crash));
+    }
+
+    /** A restart at the time of the lab's crash comes after that crash. */
+    private boolean makesLabsCrashIdle(ShortFault crash) {
+        return FaultPlan.begin(crash).compareTo(labsCrash.at()) < 0
+                && (crash.nodes().contains(coordinator) || crash.nodes().contains(LEADER))
+                && (crash.lasting().isEmpty() || returnsAfterLabsCrash(crash))
+                && stillMeansCoordinator(labsTarget);
+    }
+
+    private boolean isMadeIdle(ShortFault crash) {
+        Duration begin = FaultPlan.begin(crash);
+        return begin.compareTo(labsCrash.at()) >= 0
+                && begin.compareTo(election.at()) < 0
+                && crash.nodes().stream().allMatch(this::stillMeansCoordinator);
+    }
+
+    /** With probes, a successor may lead by the time of the second crash. */
+    private boolean stillMeansCoordinator(String word) {
+        return word.equals(LEADER) ? !hasProbes : word.equals(coordinator);
+    }
+
+    private boolean returnsAfterLabsCrash(ShortFault crash) {
+        return crash.lasting().isPresent() && FaultPlan.end(crash).compareTo(labsCrash.at()) >= 0;
+    }
+
+    /** The process that has to start the election, unless the user has chosen a starter. */
+    Address starter() {
+        Address usual = election.nodes().get(0);
+        boolean isGone =
+                crashesBeforeElection(usual).anyMatch(crash -> crash.lasting().isEmpty());
+        boolean beginsOtherwise = hasProbes || crashes.stream().anyMatch(this::returnsAfterLabsCrash);
+        if (!isGone || (beginsOtherwise && !replaceLabsCrash())) {
+            return usual;
+        }
+        return planned.groups().stream()
+                .flatMap(group -> group.addresses().stream())
+                .filter(node -> !node.host().equals(coordinator))
+                .filter(node -> crashesBeforeElection(node).findAny().isEmpty())
+                .findFirst()
+                .orElse(usual);
+    }
+
+    private Stream<ShortFault> crashesBeforeElection(Address node) {
+        return crashes.stream()
+                .filter(crash -> crash.nodes().contains(node.host()))
+                .filter(crash -> FaultPlan.begin(crash).compareTo(election.at()) <= 0);
+    }
+}
