@@ -55,7 +55,7 @@ public final class ElectionDescription {
                 .role("leader", "a live node that considers itself the leader", Leadership.OF_RUN)
                 .check(
                         "at-most-one-leader",
-                        "two live nodes never lead together for longer than a handover takes."
+                        "two live nodes never lead together for longer than a handover takes, and no node takes the lead while a partition separates it from a leader."
                                 + " The check is vacuous if no node has led, or if there is only one member",
                         (run, shared) ->
                                 new AtMostOneLeader(shared.of(Leadership.OF_RUN), longest(run, handoverWithin)),

@@ -8,6 +8,7 @@ import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,7 +23,10 @@ final class Partitions implements TraceSink {
             .map(FaultKind::toString)
             .collect(ImmutableSet.toImmutableSet());
 
-    private final List<List<ImmutableSet<Address>>> inForce = new ArrayList<>();
+    /** A fault: its text in the scenario, and the parts between which it cuts. */
+    private record Division(String text, List<ImmutableSet<Address>> parts) {}
+
+    private final List<Division> inForce = new ArrayList<>();
     private List<ImmutableSet<Address>> partsOfNextFault = ImmutableList.of();
 
     @Override
@@ -33,9 +37,12 @@ final class Partitions implements TraceSink {
     @Override
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.FAULT && CUTTING.contains(event.faultKind())) {
-            inForce.add(partsOfNextFault);
+            inForce.add(new Division(event.subject().toString(), partsOfNextFault));
         } else if (endsOne(event)) {
-            inForce.remove(partsOfNextFault);
+            inForce.stream()
+                    .filter(division -> division.parts().equals(partsOfNextFault))
+                    .findFirst()
+                    .ifPresent(inForce::remove);
         }
     }
 
@@ -45,14 +52,20 @@ final class Partitions implements TraceSink {
 
     /** Whether the link between two nodes is cut in at least one direction. */
     boolean separate(Address one, Address other) {
-        for (List<ImmutableSet<Address>> parts : inForce) {
+        return between(one, other).isPresent();
+    }
+
+    /** The text of the oldest fault that {@linkplain #separate separates} two nodes. */
+    Optional<String> between(Address one, Address other) {
+        for (Division division : inForce) {
+            List<ImmutableSet<Address>> parts = division.parts();
             for (int i = 0; i < parts.size(); i++) {
                 if (parts.get(i).contains(one) && isInAnotherPart(other, parts, i)) {
-                    return true;
+                    return Optional.of(division.text());
                 }
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     private static boolean isInAnotherPart(Address node, List<ImmutableSet<Address>> parts, int except) {
