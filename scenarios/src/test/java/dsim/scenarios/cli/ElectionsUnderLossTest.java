@@ -92,6 +92,21 @@ class ElectionsUnderLossTest {
         assertTrue(answer.contains("+probes") && !answer.contains("Chang"), answer);
     }
 
+    /** Bully without probes is the cheapest by far, and its interval includes 90 %, but too few of its runs have agreed. */
+    @Test
+    void comparesOnlyElectionsThatHaveAgreedNineTimesInTen() {
+        JsonNode report = json("--loss 10% --seeds 1..40");
+
+        assertTrue(value(report, "Bully", "agreementPercent") < 90);
+        assertTrue(value(report, "Bully", "agreementPercentHigh") > 90);
+        String cheapest = report.at("/answer/2").asString();
+        for (JsonNode row : report.get("underLoss")) {
+            String name = row.get("algorithm").asString();
+            assertFalse(row.get("agreementPercent").asDouble() < 90 && cheapest.contains(" " + name + " "), cheapest);
+        }
+        assertTrue(cheapest.contains("ring"), cheapest);
+    }
+
     @Test
     void doesNotTakeAMeanWithoutAnIntervalForExact() {
         String options = "--loss 3% --sizes 6 --seeds 1..20";
