@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,8 +86,11 @@ final class SweepNotes {
                 .strip();
     }
 
-    /** Names the starter of the elections; empty if the user varies the requests, so that the table shows them. */
-    static String starter(SweepPlan plan) {
+    /**
+     * Names the starter of the elections; empty if the user varies the requests, so that the table shows them. If a run
+     * has further elections, the means are not one starter's cost, so only a change of the starter is named.
+     */
+    static String starter(SweepPlan plan, List<Point> points) {
         SweepPoint first = plan.points().get(0);
         if (first.values().keySet().stream().anyMatch(path -> path.startsWith("workload"))) {
             return "";
@@ -96,7 +100,11 @@ final class SweepNotes {
         plan.points()
                 .forEach(point ->
                         starters.put(labels.phrase(point.values()), StarterNote.plannedStarter(point.scenario())));
-        return StarterNote.of(starters, first.scenario());
+        boolean hasOneElection = points.stream()
+                .allMatch(point -> point.runs().stream()
+                        .allMatch(run -> run.value("election.count").orElse(0) == 1));
+        boolean changes = Set.copyOf(starters.values()).size() > 1;
+        return hasOneElection || changes ? StarterNote.of(starters, first.scenario()) : "";
     }
 
     /** Whether a mean has no interval only because it rests on too few runs. */

@@ -271,7 +271,7 @@ public final class SweepReport {
                                 .map(this::trend)
                                 .filter(trend -> !trend.isEmpty())
                                 .collect(Collectors.joining(" ")),
-                        SweepNotes.starter(result.plan()),
+                        SweepNotes.starter(result.plan(), points),
                         SweepAlpha.caveat(points, shown.brief()),
                         SweepNotes.lateNodes(result.plan()),
                         SweepNotes.extended(result.plan(), points),

@@ -247,6 +247,16 @@ class TextbookBullyLawTest {
         assertThat(sweep.get("answer").toString()).doesNotContain("starter");
     }
 
+    /** If all seven nodes elect at the start, p5's election is only a small part of the mean. */
+    @ParameterizedTest
+    @CsvSource({"highest, 1, true", "none, 2, false"})
+    void aSweepNamesTheStarterOnlyOfASingleElection(String initialLeader, int elections, boolean isNamed) {
+        JsonNode sweep = json("sweep " + LAB + "--nodes 7 --seeds 1..2 --initial-leader " + initialLeader);
+
+        assertThat(sweep.at("/points/0/election.count/mean").asInt()).isEqualTo(elections);
+        assertThat(sweep.get("answer").toString().contains("p5")).isEqualTo(isNamed);
+    }
+
     private JsonNode json(String command) {
         Shell.Said said = Shell.in(directory).run((command + " --json").split(" ", -1));
         said.assertSays(ExitCode.OK);
