@@ -118,6 +118,7 @@ public final class CostStudy {
                     : "Choose other --sizes, or name nodes in a way that suits any size, as in 'crash: leader'";
             throw new UsageException("the scenario is not valid with " + size + " live nodes. " + advice);
         }
+        request.reader().warnOfSize(reading.orThrow());
         return new Trial.Setup(size, loss, changed, changed.scenario(reading));
     }
 

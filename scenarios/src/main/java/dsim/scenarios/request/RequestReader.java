@@ -1,11 +1,13 @@
 package dsim.scenarios.request;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithm.advice.LimitedInSize;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.workspace.InputFile;
 import dsim.scenarios.workspace.UsageException;
@@ -72,7 +74,18 @@ public final class RequestReader {
         hasReported = true;
         Scenario scenario = reading.scenario().orElseThrow(() -> new UsageException(""));
         workspace.inputs().run(scenario);
+        warnOfSize(scenario);
         return scenario;
+    }
+
+    /** Warns if an algorithm cannot do its job with so many nodes. */
+    public void warnOfSize(Scenario scenario) {
+        for (Group group : scenario.groups()) {
+            if (group.program().config() instanceof LimitedInSize config) {
+                config.warningFor(scenario.deployment(group.algorithm()).nodes().size())
+                        .ifPresent(this::warn);
+            }
+        }
     }
 
     private void checkFaults(Request request, Scenario scenario, boolean isOfGrid) {

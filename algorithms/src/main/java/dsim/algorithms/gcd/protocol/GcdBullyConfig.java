@@ -4,8 +4,10 @@ import dsim.actor.Address;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
+import dsim.algorithm.advice.LimitedInSize;
 import dsim.algorithms.election.protocol.ElectionOptions;
 import dsim.algorithms.election.protocol.IdOrder;
+import dsim.document.Numbers;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -58,7 +60,8 @@ public record GcdBullyConfig(
         @Corrects(revision = 7)
         boolean lookUpLeader,
 
-        MessageFormat format) {
+        MessageFormat format)
+        implements LimitedInSize {
 
     public GcdBullyConfig {
         ElectionOptions.checkWaits(answerWithin, coordinatorWithin);
@@ -72,5 +75,15 @@ public record GcdBullyConfig(
         return probeAfter
                 .map(pause -> answerWithin.plus(pause.high()).plus(answerWithin))
                 .orElse(answerWithin);
+    }
+
+    @Override
+    public Optional<String> warningFor(int nodes) {
+        if (nodes - 1 <= KnownMembers.MAX_MEMBERS) {
+            return Optional.empty();
+        }
+        return Optional.of("a member of gcd-bully knows at most " + KnownMembers.MAX_MEMBERS + " others, so "
+                + Numbers.grouped(nodes) + " members may never agree, and the run may take minutes."
+                + " For such a large group, use a scenario with 'run: bully', such as bully-leader-crash");
     }
 }
