@@ -15,6 +15,14 @@ public interface Metric extends TraceSink, DeprecatedMetricMethods {
     }
 
     /**
+     * The value of the {@link #measurement}, or 0 if it has none. A metric that is read after each message overrides
+     * this method, so that it need not build its parts. Internal: may change in any release.
+     */
+    default double measuredValueOrZero() {
+        return measurement().value().orElse(0);
+    }
+
+    /**
      * A metric that is computed when it is read, from an aggregate that receives the events itself.
      *
      * @param state computes the present state of the metric

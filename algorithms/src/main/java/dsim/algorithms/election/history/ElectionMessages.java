@@ -25,6 +25,7 @@ public final class ElectionMessages implements Metric {
     private final Map<String, Tally> tallies = new LinkedHashMap<>();
     private final ElectionVerbs verbs = new ElectionVerbs();
     private final Set<Address> down = new LinkedHashSet<>();
+    private long total;
 
     /**
      * Observes a run from its start.
@@ -65,8 +66,14 @@ public final class ElectionMessages implements Metric {
         Tally tally = tallies.get(kind);
         if (tally != null) {
             tally.all++;
+            total += counted.containsValue(kind) ? 1 : 0;
             tally.toDead += down.contains(send.peer()) ? 1 : 0;
         }
+    }
+
+    @Override
+    public double measuredValueOrZero() {
+        return (double) total;
     }
 
     public ElectionCost cost() {
@@ -75,12 +82,10 @@ public final class ElectionMessages implements Metric {
 
     @Override
     public Measurement measurement() {
-        ElectionCost cost = cost();
         ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
-        parts.putAll(cost.parts());
+        parts.putAll(cost().parts());
         costOf(others).kinds().forEach((kind, count) -> parts.put(kind, count.all()));
-        double total = cost.total().all();
-        return Measurement.of((long) total, total, parts.buildOrThrow());
+        return Measurement.of(total, (double) total, parts.buildOrThrow());
     }
 
     private ElectionCost costOf(ImmutableMap<Class<?>, String> types) {
