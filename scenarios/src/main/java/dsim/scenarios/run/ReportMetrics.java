@@ -9,6 +9,7 @@ import dsim.check.Requests;
 import dsim.document.Column;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -119,8 +120,8 @@ final class ReportMetrics {
         return new Value.Quantity(number, number == StrictMath.rint(number) ? 0 : 3, unit);
     }
 
-    /** All metrics, one value per row. */
-    Table data() {
+    /** All metrics, and then the results of a live command, one value per row. */
+    Table data(Iterable<Hint.CsvResult> results) {
         Table.Builder table = Table.titled(
                 "",
                 "Metrics",
@@ -133,6 +134,8 @@ final class ReportMetrics {
             measured.value().ifPresent(value -> table.row(name, "", number(value, ""), unit));
             measured.parts().forEach((part, value) -> table.row(name, part, number(value, ""), unit));
         });
+        results.forEach(
+                found -> table.row("result." + found.name(), found.part(), number(found.value(), ""), found.unit()));
         return table.build();
     }
 

@@ -17,6 +17,7 @@ import dsim.algorithms.pricefeed.market.Currency;
 import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Facts;
+import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Table;
@@ -152,6 +153,7 @@ public final class LiveDetector implements LiveObserver {
                         Column.numbers("price", "", ""))
                 .leading(3);
         String loss = request.config().isOnExchange() ? "price withdrawn" : "quote expired";
+        ImmutableList.Builder<Section> sections = ImmutableList.builder();
         int number = 0;
         for (Opportunity each : opportunities) {
             number++;
@@ -165,25 +167,31 @@ public final class LiveDetector implements LiveObserver {
                             .orElse(Value.NONE),
                     each.end.map(end -> end.isStale() ? loss : "new price").orElse("open"));
             addSteps(steps, number, each.cycle);
+            sections.add(new Hint.CsvResult(
+                    "factor",
+                    number + ": " + each.cycle.route(),
+                    each.cycle.factor().doubleValue(),
+                    ""));
         }
-        return ImmutableList.of(
-                Facts.of(
-                        "detection",
-                        "Detection",
-                        Facts.fact("opportunities", reactionNanos.getCount()),
-                        new Facts.Fact("isLimited", "", new Value.Check(isLimited)),
-                        warning(),
-                        reaction("reactionMean", "mean reaction time", reactionNanos.getAverage()),
-                        reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
-                found.build(),
-                steps.build(),
-                Answer.of(
-                                reactionNanos.getCount() > opportunities.size()
-                                        ? "The report lists the first " + Numbers.grouped(LISTED_MAX)
-                                                + " opportunities."
-                                        : "")
-                        .showing(Facts.topLevel(warning())),
-                DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos));
+        return sections.add(
+                        Facts.of(
+                                "detection",
+                                "Detection",
+                                Facts.fact("opportunities", reactionNanos.getCount()),
+                                new Facts.Fact("isLimited", "", new Value.Check(isLimited)),
+                                warning(),
+                                reaction("reactionMean", "mean reaction time", reactionNanos.getAverage()),
+                                reaction("reactionMax", "longest reaction time", (double) reactionNanos.getMax())),
+                        found.build(),
+                        steps.build(),
+                        Answer.of(
+                                        reactionNanos.getCount() > opportunities.size()
+                                                ? "The report lists the first " + Numbers.grouped(LISTED_MAX)
+                                                        + " opportunities."
+                                                : "")
+                                .showing(Facts.topLevel(warning())),
+                        DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos))
+                .build();
     }
 
     private Facts.Fact warning() {

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /** The estimates of other clocks from which the nodes compute their corrections. */
 public final class Estimates {
     /** An estimate, and how long its reply has really travelled. A live run does not know that time. */
-    public record Exchange(Estimated estimate, Optional<Long> replyNanos) {
+    public record Exchange(Estimated estimate, Optional<Long> replyNanos, boolean isLive) {
         public long tripNanos() {
             return estimate.roundTrip().toNanos();
         }
@@ -58,7 +58,9 @@ public final class Estimates {
             Optional<Long> replyNanos = clocks.offsetNanos(estimate.server())
                     .map(offset -> TraceEvent.EPOCH.plusNanos(event.timeNanos() + offset))
                     .map(now -> Duration.between(estimate.serverClock(), now).toNanos());
-            pending.put(node, new Exchange(estimate, replyNanos));
+            pending.put(
+                    node,
+                    new Exchange(estimate, replyNanos, clocks.offsetNanos(node).isEmpty()));
             latestNanos.put(node, event.timeNanos());
         } else if (event.subject() instanceof Corrected) {
             used = pending.removeAll(node);
