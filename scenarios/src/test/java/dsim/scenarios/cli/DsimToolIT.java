@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.util.concurrent.Futures;
 import dsim.document.Status;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
@@ -20,7 +21,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 import java.util.spi.ToolProvider;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +94,38 @@ class DsimToolIT {
                 .outcome();
 
         assertEquals(Status.PASS, outcome);
+    }
+
+    @Test
+    void givesEachOfManyThreadsACompleteFolder() throws IOException, InterruptedException {
+        run("new", "python", directory.resolve("alone").toString()).assertSays(0);
+
+        List<Shell.Said> results =
+                atOnce(i -> run("new", "python", directory.resolve("team" + i).toString()));
+
+        for (int i = 0; i < results.size(); i++) {
+            results.get(i).assertSays(0);
+            assertEquals(filesIn("alone"), filesIn("team" + i));
+        }
+    }
+
+    private static List<Shell.Said> atOnce(IntFunction<Shell.Said> call) throws InterruptedException {
+        ExecutorService threads = Executors.newFixedThreadPool(8);
+        try {
+            List<Callable<Shell.Said>> calls = IntStream.range(0, 16)
+                    .<Callable<Shell.Said>>mapToObj(i -> () -> call.apply(i))
+                    .toList();
+            return threads.invokeAll(calls).stream().map(Futures::getUnchecked).toList();
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private List<Path> filesIn(String name) throws IOException {
+        Path folder = directory.resolve(name);
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.map(folder::relativize).sorted().toList();
+        }
     }
 
     private Shell.Said run(String... arguments) {

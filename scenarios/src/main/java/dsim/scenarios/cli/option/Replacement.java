@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.UUID;
 
 /**
  * The next content of a file, which waits under a temporary name until it replaces the file atomically.
@@ -29,10 +30,9 @@ record Replacement(Path target, Path temporary) {
             end = end.resolveSibling(Files.readSymbolicLink(end));
         }
         Path folder = end.resolveSibling("").toRealPath();
-        String name = String.valueOf(end.getFileName());
         return new Replacement(
-                folder.resolve(name),
-                folder.resolve("." + name + "." + ProcessHandle.current().pid() + ".half"));
+                folder.resolve(String.valueOf(end.getFileName())),
+                folder.resolve(".dsim-" + UUID.randomUUID() + ".half"));
     }
 
     /** Writes the temporary file. It gets the permissions of the target before it gets any content. */
