@@ -1,8 +1,14 @@
 package dsim.scenarios.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dsim.random.Seed;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.seeds.WorkerPool;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,5 +64,26 @@ class ClusterExecutorTest {
                 (task, result) -> results.add(result));
 
         assertEquals(PROCESSORS, results.size());
+    }
+
+    /** The report finds the user's line in the stack traces of the causes. */
+    @Test
+    void keepsTheTextAndTheStackTraceOfAWorkersException() {
+        String definition = "{stop: {at: 1s}, nodes: {p: {run: bully}}}";
+        Throwable original = new IllegalArgumentException("inner");
+        RunBatch<String> batch = RunBatch.of(
+                Scenario.parse(definition),
+                definition,
+                Optional.empty(),
+                ImmutableList.of(Seed.of(1)),
+                (scenario, events) -> {
+                    throw new IllegalStateException("outer", original);
+                });
+
+        Throwable copy = Throwables.getRootCause(
+                assertThrows(IllegalStateException.class, () -> batch.extracts(batch.call(Path::of))));
+
+        assertEquals("java.lang.IllegalArgumentException: inner", copy.toString());
+        assertArrayEquals(original.getStackTrace(), copy.getStackTrace());
     }
 }
