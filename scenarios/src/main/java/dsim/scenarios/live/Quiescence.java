@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 final class Quiescence implements TraceSink {
 
-    private static final long LOOK_EVERY_NANOS = Duration.ofMillis(100).toNanos();
+    static final long LOOK_EVERY_NANOS = Duration.ofMillis(100).toNanos();
 
     /**
      * Messages on their way are invisible. The host reads its sockets between any two looks, however busy the machine

@@ -12,8 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -109,6 +112,26 @@ class LiveEndingsIT {
         for (JsonNode report : List.of(live, json("replay", "s.rec", "--json"))) {
             assertFalse(report.findValue("checks").at("/0/holds").asBoolean());
         }
+    }
+
+    /** With the timeout of an hour, a run that waited for its latest end would not finish. */
+    @Tag("proof")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "uppercase --answer-within 1h",
+                "gcd --gcd-within 1h",
+                "gcd --answer-within 1h --set nodes.silent.params.answers-after=11s"
+            })
+    void aLongTimeoutDoesNotKeepARunGoingAfterItsClientsAreDone(String lab) {
+        JsonNode live = json(("live run " + lab + " --record s.rec --json").split(" ", -1));
+
+        for (JsonNode report : List.of(live, json("replay", "s.rec", "--json"))) {
+            assertEquals("stopped", report.findValue("ended").asString());
+        }
+        assertEquals("pass", live.get("verdict").asString());
+        // The client starts at 1 s, so the slow member answers at 12 s.
+        assertTrue(live.get("realNanos").asLong() >= (lab.contains("11s") ? 12e9 : 10e9), live.toString());
     }
 
     private JsonNode json(String... command) {
