@@ -11,8 +11,10 @@ public enum Separator {
     BAR('|', ""),
     /** Each line is one cell. */
     NONE('\uffff', ""),
-    /** Any run of white space. */
-    BLANKS('\uffff', " \t\f\u00a0"),
+    /**
+     * Any run of white space. Its stand-in is an ASCII character, so that a large text needs one byte per character.
+     */
+    BLANKS('\u007f', " \t\f\u00a0"),
     /** Two blanks or more, as between aligned columns whose cells have several words. */
     GAPS('\uffff', ""),
     /** Any run of white space, commas and semicolons. */
