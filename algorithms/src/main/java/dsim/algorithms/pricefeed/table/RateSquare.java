@@ -1,8 +1,11 @@
 package dsim.algorithms.pricefeed.table;
 
+import com.google.common.collect.Iterables;
 import dsim.reports.table.Cells;
 import dsim.reports.table.Comments;
+import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableException;
+import dsim.reports.table.TableRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -62,5 +65,33 @@ final class RateSquare {
         }
         lines.set(filled[0], header.toString());
         return String.join("\n", lines);
+    }
+
+    /**
+     * Refuses a matrix that names its currencies only in its header, because its rows would be read as moments in time.
+     * Such a table is square, has no times, and has a 1 in each row and in each column.
+     */
+    static void refuseUnnamedRows(DelimitedTable table) {
+        List<Integer> rates = table.columns(column -> CurrencyNames.isAnyCode(table.name(column)));
+        List<TableRow> rows = table.sample();
+        boolean mayBeMatrix = rates.size() > 1
+                && (rates.get(0) == 0 || table.isIndex(0))
+                && table.columnsNamed(QuoteCells.TIME + "|date|day").isEmpty()
+                && rows.stream().noneMatch(row -> row.has(CurrencyNames::isAnyCode))
+                && rows.stream().allMatch(row -> rates.stream().map(row::cell).anyMatch(RateSquare::mayBeDiagonal))
+                && rates.stream()
+                        .limit(rows.size()) // the sample may end before a large matrix does
+                        .allMatch(column -> rows.stream().anyMatch(row -> mayBeDiagonal(row.cell(column))));
+        if (mayBeMatrix && Iterables.size(table.raggedRows()) == rates.size()) {
+            throw table.mistake(
+                    rows.get(0),
+                    0,
+                    "the table looks like a matrix of cross rates, but its rows have no names: add a first column"
+                            + " 'from' with the currency of each row, such as " + table.name(rates.get(0)));
+        }
+    }
+
+    private static boolean mayBeDiagonal(String cell) {
+        return cell.matches("(" + ABOUT_ONE + ")([eE][-+]?0+)?|0([.,]0*)?") || Cells.isMissing(cell);
     }
 }
