@@ -8,8 +8,8 @@ public final class AmbiguousEndsException extends IllegalArgumentException {
 
     private final ImmutableList<String> choices;
 
-    AmbiguousEndsException(int line, ImmutableList<String> choices) {
-        super("line " + line + ": more than two columns could be the ends of an edge");
+    AmbiguousEndsException(int line, String remark, ImmutableList<String> choices) {
+        super("line " + line + ": more than two columns could be the ends of an edge" + remark);
         this.choices = choices;
     }
 

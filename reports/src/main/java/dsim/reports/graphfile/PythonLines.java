@@ -1,0 +1,98 @@
+package dsim.reports.graphfile;
+
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.reports.graphfile.PythonValue.Kind;
+import dsim.reports.table.TableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the values in each line that Python has printed. A line continues until its brackets are closed. Iterating
+ * throws a {@link TableException} at brackets that do not pair up.
+ */
+final class PythonLines extends AbstractIterator<List<PythonValue>> {
+
+    private static final String STRING = "'(?:[^'\\\\\\n]|\\\\.)*+'|\"(?:[^\"\\\\\\n]|\\\\.)*+\"";
+    private static final String LETTERS = "(?:(?!->)[^\\s,;:()\\[\\]{}])++";
+    private static final Pattern TOKEN =
+            Pattern.compile("(?:[#%]|```).*+|->|[,:]|(?<end>\\R)|(?<close>[)\\]}])|(?<string>" + STRING
+                    + ")|(?<open>(?:" + LETTERS + ")?+[(\\[{])|(?<word>" + LETTERS + "(?::++" + LETTERS + ")*+)");
+
+    /** The types whose names Python prints around their content, as in {@code frozenset({1, 2})}. */
+    private static final Pattern WRAPPER =
+            Pattern.compile("((frozen)?set|defaultdict|OrderedDict|dict_\\w+|deque|array|\\w+View|np\\.\\w+)\\(");
+
+    private static final int DEPTH_MAX = 20;
+
+    private final String text;
+    private final Matcher token;
+    private int line = 1;
+
+    PythonLines(String text) {
+        this.text = text + "\n";
+        this.token = TOKEN.matcher(this.text);
+    }
+
+    @Override
+    protected @Nullable List<PythonValue> computeNext() {
+        List<PythonValue> values = new ArrayList<>();
+        while (token.find()) {
+            if (token.group("end") != null) {
+                line++;
+                return values;
+            } else if (token.group("close") != null) {
+                throw unpaired(line);
+            }
+            addValue(values, 0);
+        }
+        return endOfData();
+    }
+
+    /** Adds the value that begins with the current token, if there is one. */
+    private void addValue(List<PythonValue> values, int depth) {
+        if (token.group("open") != null) {
+            values.add(bracketed(token.group(), depth));
+        } else if (token.group("string") != null) {
+            values.add(PythonValue.of(text.substring(token.start() + 1, token.end() - 1)));
+        } else if (token.group("word") != null) {
+            values.add(PythonValue.of(token.group()));
+        }
+    }
+
+    private PythonValue bracketed(String opening, int depth) {
+        int firstLine = line;
+        int start = token.start();
+        List<PythonValue> items = new ArrayList<>();
+        boolean hasComma = false;
+        boolean hasColon = false;
+        while (depth < DEPTH_MAX && token.find()) {
+            if (token.group("close") == null) {
+                line += token.group("end") == null ? 0 : 1;
+                hasComma |= token.group().equals(",");
+                hasColon |= token.group().equals(":");
+                addValue(items, depth + 1);
+            } else if (WRAPPER.matcher(opening).matches()) {
+                return Iterables.tryFind(items, item -> !item.isWord())
+                        .or(items.isEmpty() ? PythonValue.of(Kind.LIST, items) : items.get(0));
+            } else if (opening.equals("{") && (hasColon || items.isEmpty()) && items.size() % 2 == 0) {
+                return PythonValue.of(
+                        Kind.DICT,
+                        Lists.transform(Lists.partition(items, 2), pair -> PythonValue.of(Kind.TUPLE, pair)));
+            } else if (opening.length() > 1 || opening.equals("(") && !hasComma && !items.isEmpty()) {
+                return PythonValue.of(text.substring(start, token.end())); // Peer(port=1), or (Texas) after Paris
+            } else {
+                return PythonValue.of(opening.equals("(") ? Kind.TUPLE : Kind.LIST, items);
+            }
+        }
+        throw unpaired(firstLine);
+    }
+
+    private static TableException unpaired(int line) {
+        return new TableException(line, "the brackets do not pair up: complete the line, or remove it");
+    }
+}

@@ -1,0 +1,179 @@
+package dsim.reports.graphfile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The graph is a triangle of A, B and C, with the further edge from C to D. So its degrees are 2, 2, 3 and 1. A tilde is
+ * a line break.
+ */
+class PrintedGraphTest {
+
+    /** The four nodes in each of the ways in which Python prints a name. */
+    private static final List<List<String>> NAMES = List.of(
+            List.of("0", "1", "2", "3"),
+            List.of("'p1'", "'p2'", "'p3'", "'p4'"),
+            List.of("'New York'", "\"O'Hara, #2\"", "'Paris (Texas)'", "':)'"),
+            List.of("('127.0.0.1', 6001)", "('127.0.0.1', 6002)", "('localhost', 6001)", "('::1', 6001, 0, 0)"),
+            List.of("(0, 0)", "(0, 1)", "(1, 0)", "(1, 1)"),
+            List.of("np.int64(0)", "np.int64(1)", "np.int64(2)", "np.int64(3)"),
+            List.of("Peer(id=0, up=True)", "Peer(id=1, up=True)", "Peer(id=2, up=True)", "Peer(id=3, up=True)"));
+
+    private static String text(String form, List<String> names) {
+        return form.chars()
+                .mapToObj(c -> c >= 'A' && c <= 'D' ? names.get(c - 'A') : Character.toString(c == '~' ? '\n' : c))
+                .collect(Collectors.joining());
+    }
+
+    private static GraphDegrees read(String text, boolean isGraph) {
+        return GraphFile.read("file", text.replace('~', '\n'), isGraph).orElseThrow();
+    }
+
+    private static void assertGraph(GraphDegrees graph, String text) {
+        List<String> degrees = IntStream.range(0, 3)
+                .mapToObj(i -> graph.tally().count(i) + " of " + graph.tally().value(i))
+                .toList();
+        assertEquals(List.of("1 of 1.0", "2 of 2.0", "1 of 3.0"), degrees, text);
+        assertEquals(4, graph.tally().n(), text);
+        assertEquals(Optional.empty(), graph.doubt(), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(A, B)~(A, C)~(B, C)~(C, D)",
+                "[A, B],~[A, C],~~[B, C],\r~[C, D]~",
+                "edges:~{A, B}~{A, C}~frozenset({B, C})~{C, D}",
+                "# weights~(A, B, 0.5)~(A, C, 0.5)~(B, C, 1.5)~(C, D, 0.5)",
+                "(A, B, {})~(A, C, {'weight': 2})~(B, C, {})~(C, D, {})",
+                "```~(A, B)~(A, C)~(B, C)~(C, D)~```",
+                "[(A, B), (A, C), (B, C), (C, D)]",
+                "all edges: {(A, B),~ (A, C),~ (B, C),~ (C, D)}",
+                "[{'from': A, 'to': B}, {'from': A, 'to': C}, {'from': B, 'to': C}, {'from': C, 'to': D}]",
+            })
+    void readsPrintedEdges(String form) {
+        for (List<String> names : NAMES) {
+            assertGraph(read(text(form, names), true), text(form, names));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A: {B, C}~B: {C}~C: {D}~D: set()",
+                "the overlay~A [B, C]~B [A, C]~C [A, B, D]~D [C]",
+                "A -> (B, C)~B -> (C,)~C -> (D,)~D -> ()",
+                "(A, [B, C])~(B, [C])~(C, [D])~(D, [])",
+                "A {B: {}, C: {}}~B {C: 0.5}~C {D: {}}~D {}",
+                "{A: [B, C], B: [C], C: [D]}",
+                "the overlay: {A: {B, C}, B: {C}, C: {D}, D: set()}",
+                "defaultdict(<class 'set'>,~  {A: {B,~ C},~ B: {C},~ C: {D}})",
+                "defaultdict(<function <lambda> at 0x7f3a>, {A: [B, C], B: [C], C: [D]})",
+                "dict_items([(A, [B, C]), (B, [C]), (C, deque([D], maxlen=3))])",
+            })
+    void readsPrintedNeighboursWithAndWithoutOptions(String form) {
+        for (List<String> names : NAMES) {
+            String text = text(form, names);
+            assertGraph(read(text, false), text);
+            assertGraph(read(text, true), text);
+            assertGraph(GraphFormat.ADJLIST.read(text), text);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "A B~A C~B C~C D",
+                "A -> B~A -> C~B -> C~C -> D",
+                "A B {}~A C {}~B C {}~C D {}",
+                "from\tto~A\tB~A\tC~B\tC~C\tD",
+                "\"A\",\"B\"~\"A\",\"C\"~\"B\",\"C\"~\"C\",\"D\""
+            })
+    void readsAddressesInAPlainList(String form) {
+        assertGraph(read(text(form, NAMES.get(3)), true), form);
+    }
+
+    @Test
+    void aNodeIsTheSameWithAndWithoutQuotes() {
+        assertGraph(
+                read(
+                        "New York: ['Rome', 'p3']~Rome: ['New York', 'p3']~p3: ['Paris (Texas)']~Paris (Texas): []",
+                        false),
+                "");
+    }
+
+    @Test
+    void bracketsThatPairUpBelongToAName() {
+        List<String> names = List.of("Paris (Texas)", "Paris (France)", "peer[3]", "f(x)");
+
+        assertGraph(read(text("A,B~A,C~B,C~C,D", names), true), "edges");
+        assertGraph(GraphFormat.ADJLIST.read(text("A\tB\tC~B\tC~C\tD~D", names)), "adjacency list");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            EDGELIST | (0 1)~(0 2)~(1 2)                | '(0'
+            EDGELIST | Edge(1, 2)~Edge(1, 3)~Edge(2, 3) | 'Edge(1'
+            EDGELIST | (0, 1): 0.5~(0, 2): 0.7          | '0:1'
+            DOT      | graph { a -- "b]" }              | 'b]'
+            ADJLIST  | Peer 1: [2, 3]~Peer 2: [1]       | 'Peer 1'
+            ADJLIST  | 1: [(2, 5), (3, 7)]~2: [(1, 5)]  | '1:5'
+            ADJLIST  | [[1, 2], [0], [0]]               | the first item
+            """)
+    void warnsOfNamesThatMayBeMisread(GraphFormat format, String form, String expected) {
+        String doubt = format.read(form.replace('~', '\n')).doubt().orElseThrow();
+
+        assertTrue(doubt.contains(expected), doubt);
+    }
+
+    @Test
+    void namesTheLineAtWhichAFileWasCutOff() {
+        assertTrue(refusal("(1, 2)~".repeat(150) + "(3, ", true).startsWith("line 151: "));
+    }
+
+    @Test
+    void doesNotFitAColumnOfPrintedEdgesAsMeasurements() {
+        assertTrue(refusal("(0, 1, 0.5)~(0, 2, 0.5)~(1, 2, 0.5)", false).contains("--edges"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[3, 1, 2, 2, 1]", "1: [1, 2, 3, 4, 5, 6, 7, 8, 9]~2: [1, 1, 2]"})
+    void leavesPrintedMeasurementsAlone(String form) {
+        assertEquals(Optional.empty(), GraphFile.read("file", form.replace('~', '\n'), false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void sendsAPlainAdjacencyListToItsFormat(int raggedness) {
+        String lists = IntStream.range(0, 60)
+                .mapToObj(node -> IntStream.rangeClosed(0, 4 + node % (raggedness + 1))
+                        .mapToObj(i -> "p" + (i == 0 ? node : (node * node + 7 * i) % 60))
+                        .collect(Collectors.joining(" ")))
+                .collect(Collectors.joining("~"));
+
+        String advice;
+        try {
+            advice = read(lists, true).doubt().orElseThrow();
+        } catch (IllegalArgumentException refusal) {
+            advice = String.valueOf(refusal.getMessage());
+            assertTrue(raggedness == 0 || !(refusal instanceof AmbiguousEndsException), advice);
+        }
+
+        assertTrue(advice.contains("--format adjlist"), advice);
+    }
+
+    private static String refusal(String form, boolean isGraph) {
+        return String.valueOf(assertThrows(IllegalArgumentException.class, () -> read(form, isGraph))
+                .getMessage());
+    }
+}
