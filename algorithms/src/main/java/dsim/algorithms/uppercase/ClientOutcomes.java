@@ -72,7 +72,8 @@ final class ClientOutcomes implements ReportObserver, StateSink {
         if (!askedAtNanos.isEmpty()) {
             List<String> waiting =
                     askedAtNanos.keySet().stream().map(Address::host).toList();
-            answers.add(Emphasis.PROBLEM.of("At the end, " + subject(waiting) + " is still waiting for its answer."));
+            answers.add(Emphasis.PROBLEM.of("The run ended while " + subject(waiting)
+                    + " was still waiting for its answer. For a longer run, raise the scenario's stop.at."));
         }
         clients.entrySet().stream()
                 .sorted(Comparator.comparing(alike -> alike.getKey().isAnswer))

@@ -54,7 +54,7 @@ sealed interface Symptom {
      * heal without effect: every rerun without faults would show them.
      */
     static Optional<Symptom> of(RunResult run) {
-        if (run.outcome() == Status.PASS || EventLimit.remedy(run).isPresent()) {
+        if (run.outcome() == Status.PASS || EventLimit.isReached(run)) {
             return Optional.empty();
         }
         List<ExpectationSpec> claims = run.scenario().claims();

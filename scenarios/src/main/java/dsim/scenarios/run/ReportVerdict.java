@@ -39,7 +39,7 @@ final class ReportVerdict {
             case INCONCLUSIVE -> "no verdict, because the run was interrupted";
             case PASS -> all == 0 ? "there are no checks" : passed(all);
             case FAIL ->
-                EventLimit.remedy(result).isPresent()
+                EventLimit.isReached(result)
                         ? "the run has reached the limit of events"
                         : failed + " of " + Numbers.counted(all, "check") + " failed";
             default -> vacuity();

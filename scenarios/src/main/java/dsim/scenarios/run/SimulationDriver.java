@@ -48,9 +48,7 @@ final class SimulationDriver {
         } catch (LimitReachedException e) {
             ending = e.isOfTotalEvents() ? Ending.EVENT_LIMIT : Ending.OTHER_LIMIT;
             abort = Optional.of(
-                    e.isOfTotalEvents()
-                            ? EventLimit.abort(scenario.stop(), e)
-                            : abort(ScenarioRun.WITHIN_LIMITS, e.at(), e));
+                    e.isOfTotalEvents() ? EventLimit.abort(scenario, e) : abort(ScenarioRun.WITHIN_LIMITS, e.at(), e));
         } catch (RunStoppedException e) {
             ending = Ending.INTERRUPTED;
             abort = Optional.of(abort(ScenarioRun.NOT_STOPPED, simulation.elapsed(), e));

@@ -86,6 +86,15 @@ class LabAnswersTest {
         run(exitCode, scenario, settings.split(" "));
     }
 
+    /** The server needs 6 s for each of two texts, and the scenario ends at 10 s. */
+    @Test
+    void aRunThatEndsWhileAClientWaitsNamesTheSettingThatHelps(@TempDir Path folder) {
+        String command = "run uppercase-two-clients --service-time 6s --answer-within 20s --brief";
+
+        Shell.in(folder).run(command.split(" ", -1)).assertSays(1, "ended while client2 was still waiting", "stop.at");
+        Shell.in(folder).run((command + " --set stop.at=13s").split(" ", -1)).assertSays(0);
+    }
+
     @Test
     void berkeleyPrintsALargeDifferenceInFull() {
         Shell.in(directory)

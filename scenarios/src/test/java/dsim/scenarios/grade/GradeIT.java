@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ticker;
+import dsim.scenarios.cli.InProcess;
+import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -214,5 +217,29 @@ class GradeIT {
                 .with(fast)
                 .run("grade", "s.yaml", "gus", "--for", "10ms")
                 .assertSays(5, "gus open no result", "0 messages (--for allows more)", "p was at a.py:2");
+    }
+
+    /** With so many seeds, the student is not finished before the test stops the command. */
+    @Test
+    void showsProgressOnATerminalBeforeTheFirstStudentIsFinished() throws IOException {
+        lab.write("s.yaml", READY + "nodes: {p: {python: a.py}}");
+        lab.write("ann/a.py", "print('ready')");
+        Console pipe = Shell.in(lab.directory()).console();
+
+        try (Running grade = new Running((out, err) -> InProcess.run(
+                new Console(
+                        out,
+                        err,
+                        true,
+                        pipe.screen(),
+                        pipe.clock(),
+                        pipe.directory(),
+                        pipe.environment(),
+                        pipe.call(),
+                        pipe.algorithms(),
+                        pipe.inputs()),
+                "grade s.yaml ann --seeds 1..10000".split(" ", -1)))) {
+            assertThat(grade.prints("0 of 1 students").printed()).doesNotContain("1 of 1 students");
+        }
     }
 }

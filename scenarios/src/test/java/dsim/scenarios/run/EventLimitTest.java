@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Nine nodes elect a leader. Their first 20 events end at 10 ms, long before the timeout for the crashed node. */
@@ -82,5 +83,26 @@ class EventLimitTest {
         assertEquals(1, cut.exitCode());
         assertEquals("dsim run s.yaml --set stop.max-events=300", next);
         shell.run(next.replace("dsim ", "").split(" ", -1)).assertSays(0);
+    }
+
+    /** A node starts every second, and its start is one event at least. So 30 nodes cannot start within 12 events. */
+    @ParameterizedTest
+    @CsvSource({"30, 12, false", "30, 900, true"})
+    void countsTheStartedNodesAndSuggestsAHigherLimitOnlyIfMostHaveStarted(
+            int nodes, int limit, boolean suggestsLimit, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+                stop: {at: 60s, max-events: %d}
+                nodes: {p: {run: bully, count: %d, start: {at: 1s, every: 1s}, params: {probe-every: never}}}
+                """.formatted(limit, nodes));
+
+        JsonNode report = new ObjectMapper()
+                .readTree(Shell.in(directory).run("run", "s.yaml", "--json").out());
+
+        RunResult run = ScenarioRun.of(Scenario.parse(Files.readString(directory.resolve("s.yaml"))));
+        long started = run.virtualNanos() / 1_000_000_000;
+        String answer = report.at("/answer/0").asString();
+        assertTrue(answer.contains(started + " of 30 nodes had started"), answer);
+        assertEquals(!suggestsLimit, answer.contains("fewer nodes"), answer);
+        assertEquals(suggestsLimit, report.get("next").toString().contains("stop.max-events"));
     }
 }

@@ -119,7 +119,13 @@ final class ClockAverages {
         }
         return hasOtherTime
                 ? Finding.pass(count, count + " times agree. " + INVENTED)
-                : Finding.vacuous(count, "the clocks agreed from the start", ProgramClocks.WRONG_CLOCKS);
+                : Finding.vacuous(
+                        count,
+                        "the machines' clocks agree, and so do all times that 'watch' has matched, so dsim has seen no"
+                                + " correction",
+                        ProgramClocks.WRONG_CLOCKS
+                                + ". If your programs invent their clocks, let the rule also match the time that they"
+                                + " print before the correction");
     }
 
     /** Whether the printed times cannot stem from the machines, whose clocks agree. */

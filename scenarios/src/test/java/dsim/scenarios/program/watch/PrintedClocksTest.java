@@ -177,4 +177,21 @@ class PrintedClocksTest {
                 .contains("b has the largest remaining error")
                 .doesNotContain("average");
     }
+
+    /** The programs' invented clocks were 17 s apart, but their average is true time. */
+    @Test
+    void saysOnlyWhatItHasSeenOfInventedClocksAndItsAdviceHelps() throws IOException {
+        String steps = "was 23:59:52, is 0:00:03 / was 0:00:10, is 0:00:03";
+        String check = "expect: [{finally: clocks-agree}]";
+
+        RunResult unseen = berkeley("0 0", steps, check);
+        RunResult seen = berkeley("0 0", steps.replace("was", "is"), check);
+
+        assertOutcome(Status.VACUOUS, unseen);
+        assertThat(unseen.verdicts().get(0).explanation())
+                .contains("no correction")
+                .doesNotContain("from the start");
+        assertThat(unseen.verdicts().get(0).advice()).contains("before the correction");
+        assertOutcome(Status.PASS, seen);
+    }
 }
