@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.hash.Hashing;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.run.JsonReader;
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,114 @@ class StoredFilesTest {
     private static final String EIGHTEENTH = "0.17.0";
     private static final String NINETEENTH = "0.18.0";
     private static final String TASK = SECOND + "/three.yaml";
+
+    /** The files of each release that replay as identical, and need no program. */
+    private static final ImmutableListMultimap<String, String> REPLAYABLE =
+            ImmutableListMultimap.<String, String>builder()
+                    .putAll(SECOND, "three", "three/events.jsonl", "dropped-bytes", "pair.rec", "gcd-seven-join.rec")
+                    .putAll(
+                            THIRD,
+                            "three",
+                            "pair.rec",
+                            "chord-paper-ring",
+                            "raft-bug-stale-read",
+                            "bully-announcements-cross")
+                    .putAll(FOURTH, "three", "pair.rec", "bitcoin-tampered-block", "torrent-seed-leaves")
+                    .putAll(
+                            FIFTH,
+                            "three",
+                            "three/events.jsonl",
+                            "pair.rec",
+                            "bully-partition-heals",
+                            "file-transfer-loss")
+                    .putAll(SIXTH, "three", "three/events.jsonl", "pair.rec", "raft-leader-crash", "tcp-timeout")
+                    .putAll(
+                            SEVENTH,
+                            "three",
+                            "three/events.jsonl",
+                            "pair.rec",
+                            "new-faults",
+                            "arbitrage-three-step-loops")
+                    .putAll(EIGHTH, "three", "three/events.jsonl", "as-planned.rec", "storm", "storm-beside-plan")
+                    .putAll(
+                            NINTH,
+                            "three",
+                            "three/events.jsonl",
+                            "as-planned.rec",
+                            "storm-beside-plan",
+                            "new-keys",
+                            "berkeley-four-production-lines")
+                    .putAll(
+                            TENTH,
+                            "three",
+                            "three/events.jsonl",
+                            "as-planned.rec",
+                            "storm-beside-plan",
+                            "new-keys",
+                            "price-file",
+                            "arbitrage-bellman-ford",
+                            "bitcoin-lab",
+                            "gcd-birthday-election")
+                    .putAll(
+                            ELEVENTH,
+                            "three",
+                            "three/events.jsonl",
+                            "with-network.rec",
+                            "storm-beside-plan",
+                            "price-file",
+                            "gossip-lab",
+                            "chord-lab",
+                            "berkeley-lab",
+                            "election-under-loss")
+                    .putAll(
+                            TWELFTH,
+                            "three",
+                            "short-options",
+                            "storm-beside-plan",
+                            "price-file",
+                            "gossip-lab",
+                            "chord-lab",
+                            "cristian-lab",
+                            "berkeley-lab",
+                            "gcd-birthday-election",
+                            "election-under-loss")
+                    .putAll(
+                            THIRTEENTH,
+                            "three",
+                            "arbitrage-slow-line",
+                            "cristian-ntp",
+                            "chord-larger",
+                            "ring-restart",
+                            "changed-record",
+                            "recorded-market")
+                    .putAll(FOURTEENTH, "three", "changed-record", "kept-time")
+                    .putAll(FIFTEENTH, "three", "added-fault", "measured-latencies")
+                    .putAll(
+                            SIXTEENTH,
+                            "three",
+                            "new-keys",
+                            "inputs",
+                            "raft-leader-crash",
+                            "clocks-four-production-lines")
+                    .putAll(
+                            SEVENTEENTH,
+                            "three",
+                            "berkeley-times",
+                            "cristian-time",
+                            "chord-ids",
+                            "ring-ids",
+                            "bully-ids",
+                            "shortened")
+                    .putAll(
+                            EIGHTEENTH,
+                            "three",
+                            "three/events.jsonl",
+                            "ring-ids",
+                            "bully-ids",
+                            "shortened",
+                            "gcd-connections-fail")
+                    .putAll(NINETEENTH, "three", "three/events.jsonl", "berkeley-times", "chord-ids", "shortened")
+                    .build();
 
     @TempDir
     private Path directory;
@@ -96,160 +206,29 @@ class StoredFilesTest {
         shell.run("run", TASK, "--log", "json", "--out", "now");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "dropped-bytes", "pair.rec", "gcd-seven-join.rec"})
-    void ofTheSecondReleaseReplayAsIdentical(String name) {
-        shell.run("replay", SECOND + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    static Stream<Path> recent() {
+        return replayable().filter(StoredReleases::isRecent);
+    }
+
+    static Stream<Path> older() {
+        return replayable().filter(file -> !StoredReleases.isRecent(file));
+    }
+
+    private static Stream<Path> replayable() {
+        return REPLAYABLE.entries().stream().map(file -> Path.of(file.getKey(), file.getValue()));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"three", "pair.rec", "chord-paper-ring", "raft-bug-stale-read", "bully-announcements-cross"})
-    void ofTheThirdReleaseReplayAsIdentical(String name) {
-        shell.run("replay", THIRD + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    @MethodSource("recent")
+    void ofRecentReleasesReplayAsIdentical(Path file) {
+        shell.run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
     }
 
+    @Tag("proof")
     @ParameterizedTest
-    @ValueSource(strings = {"three", "pair.rec", "bitcoin-tampered-block", "torrent-seed-leaves"})
-    void ofTheFourthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", FOURTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "bully-partition-heals", "file-transfer-loss"})
-    void ofTheFifthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", FIFTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "raft-leader-crash", "tcp-timeout"})
-    void ofTheSixthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", SIXTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "pair.rec", "new-faults", "arbitrage-three-step-loops"})
-    void ofTheSeventhReleaseReplayAsIdentical(String name) {
-        shell.run("replay", SEVENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "as-planned.rec", "storm", "storm-beside-plan"})
-    void ofTheEighthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", EIGHTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "three",
-                "three/events.jsonl",
-                "as-planned.rec",
-                "storm-beside-plan",
-                "new-keys",
-                "berkeley-four-production-lines"
-            })
-    void ofTheNinthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", NINTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "three",
-                "three/events.jsonl",
-                "as-planned.rec",
-                "storm-beside-plan",
-                "new-keys",
-                "price-file",
-                "arbitrage-bellman-ford",
-                "bitcoin-lab",
-                "gcd-birthday-election"
-            })
-    void ofTheTenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", TENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "three",
-                "three/events.jsonl",
-                "with-network.rec",
-                "storm-beside-plan",
-                "price-file",
-                "gossip-lab",
-                "chord-lab",
-                "berkeley-lab",
-                "election-under-loss"
-            })
-    void ofTheEleventhReleaseReplayAsIdentical(String name) {
-        shell.run("replay", ELEVENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "three",
-                "short-options",
-                "storm-beside-plan",
-                "price-file",
-                "gossip-lab",
-                "chord-lab",
-                "cristian-lab",
-                "berkeley-lab",
-                "gcd-birthday-election",
-                "election-under-loss"
-            })
-    void ofTheTwelfthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", TWELFTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "three",
-                "arbitrage-slow-line",
-                "cristian-ntp",
-                "chord-larger",
-                "ring-restart",
-                "changed-record",
-                "recorded-market"
-            })
-    void ofTheThirteenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", THIRTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "changed-record", "kept-time"})
-    void ofTheFourteenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", FOURTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "added-fault", "measured-latencies"})
-    void ofTheFifteenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", FIFTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "new-keys", "inputs", "raft-leader-crash", "clocks-four-production-lines"})
-    void ofTheSixteenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", SIXTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"three", "berkeley-times", "cristian-time", "chord-ids", "ring-ids", "bully-ids", "shortened"})
-    void ofTheSeventeenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", SEVENTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"three", "three/events.jsonl", "ring-ids", "bully-ids", "shortened", "gcd-connections-fail"})
-    void ofTheEighteenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", EIGHTEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
+    @MethodSource("older")
+    void ofOlderReleasesReplayAsIdentical(Path file) {
+        shell.run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
     }
 
     /** The clocks show 15:00, 14:50 and 15:25, so their average is 15:05. */
@@ -336,12 +315,6 @@ class StoredFilesTest {
 
         assertEquals("finally successors-right", check.path("name").asString());
         assertEquals(3 * (1 + 4), check.at("/judged/count").asInt());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"three", "three/events.jsonl", "berkeley-times", "chord-ids", "shortened"})
-    void ofTheNineteenthReleaseReplayAsIdentical(String name) {
-        shell.run("replay", NINETEENTH + "/" + name).assertSays(ExitCode.OK, "identical: ");
     }
 
     /** The saved clocks show 0:50, 1:10 and 1:00. If the second clock shows 1:20 instead, their average is 1:03:20. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +39,28 @@ class StoredRecordingsTest {
         }
     }
 
+    static Stream<Path> recent() throws IOException {
+        return recordings().stream().filter(StoredReleases::isRecent);
+    }
+
+    static Stream<Path> older() throws IOException {
+        return recordings().stream().filter(recording -> !StoredReleases.isRecent(recording));
+    }
+
     @ParameterizedTest
-    @MethodSource("recordings")
-    void replayAsIdentical(Path recording) {
+    @MethodSource("recent")
+    void ofRecentReleasesReplayAsIdentical(Path recording) {
+        assertIdenticalReplay(recording);
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("older")
+    void ofOlderReleasesReplayAsIdentical(Path recording) {
+        assertIdenticalReplay(recording);
+    }
+
+    private void assertIdenticalReplay(Path recording) {
         Shell.in(directory)
                 .run("replay", RELEASES.resolve(recording).toString(), "--html", "page.html")
                 .assertSays(ExitCode.OK, "identical: ");
