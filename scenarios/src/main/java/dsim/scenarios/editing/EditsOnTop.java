@@ -3,8 +3,11 @@ package dsim.scenarios.editing;
 import com.google.common.collect.Streams;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Edit.Given;
+import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.request.Grid;
 import dsim.scenarios.request.NodeNumbers;
 import dsim.scenarios.request.Request;
+import dsim.scenarios.request.Setting;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
@@ -52,7 +55,7 @@ final class EditsOnTop {
         boolean varies =
                 newLatency().filter(latency -> !ClockInput.isDuration(latency)).isPresent()
                         || varied.stream().anyMatch(each -> each.startsWith(ClockInput.LATENCY + "="));
-        if (varies && hasTimesOfDay() && changed.read().scenario().isPresent()) {
+        if (varies && hasTimesOfDay() && isValid(changed)) {
             request.reader()
                     .warn(
                             "the clocks keep the offsets of the saved run, so a latency that varies shifts their readings away from your times of day");
@@ -61,7 +64,6 @@ final class EditsOnTop {
 
     /** Throws a {@code UsageException} if new identifiers would let a saved fault hit another node. */
     void refuseMisreadings(Request changed) {
-
         for (Edit edit : request.source().edits()) {
             boolean hitsOtherNode = hasNewIds()
                     && saved.kept().contains(edit.given())
@@ -73,6 +75,27 @@ final class EditsOnTop {
                         + request.name() + "'. Give the scenario and all its options in one command");
             }
         }
+    }
+
+    /** Throws a {@code UsageException} if {@code --nodes} is invalid because a saved list gives the nodes. */
+    void refuseOtherSize(Grid grid) {
+        Optional<Given> list = saved.kept().stream()
+                .filter(new InputOptions(before)::countsNodes)
+                .findFirst();
+        for (Setting size : grid.settings()) {
+            if (list.isPresent() && size.given().option().equals(ShortOption.NODES.flag())) {
+                Request unsized = grid.request().keeping(edit -> !edit.given().equals(size.given()));
+                if (isValid(unsized) && !size.values().stream().allMatch(n -> isValid(unsized.with(size.edits(n))))) {
+                    throw new UsageException(size.given() + " does not fit " + list.get() + " of the saved run '"
+                            + request.name() + "'. To change the number of nodes, give another list with "
+                            + list.get().option());
+                }
+            }
+        }
+    }
+
+    private static boolean isValid(Request changed) {
+        return changed.read().scenario().isPresent();
     }
 
     private boolean namesSameNode(String word, Tree.Mapping after) {

@@ -38,6 +38,10 @@ public final class InputReader {
 
     /** The request with one node for each value of a list among the options of a command line. */
     public Request withListedNodes(List<Edit.Given> options) {
+        return new SetOrder(request, edited -> new InputReader(edited).withLists(options)).combined();
+    }
+
+    private Request withLists(List<Edit.Given> options) {
         Set<String> names = new HashSet<>(Lists.transform(options, Edit.Given::option));
         if (request.edits().stream().anyMatch(edit -> edit.path().endsWith(".count"))) {
             names.add(ShortOption.NODES.flag());
@@ -97,7 +101,7 @@ public final class InputReader {
             for (Setting implied : inputs.impliedBy(setting.given())) {
                 boolean isSet = all.stream().anyMatch(implied::overlaps)
                         || request.edits().stream()
-                                .anyMatch(edit -> implied.paths().contains(edit.path()));
+                                .anyMatch(edit -> implied.paths().stream().anyMatch(edit::isWithin));
                 if (!isSet) {
                     all.add(implied);
                 }

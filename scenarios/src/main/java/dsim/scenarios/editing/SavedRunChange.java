@@ -77,6 +77,7 @@ public final class SavedRunChange {
         List<Given> repeated = onTop.dependentOptions();
         Grid grid = read(request, ImmutableList.copyOf(Iterables.concat(repeated, typed)), repeated);
         onTop.refuseMisreadings(grid.request());
+        onTop.refuseOtherSize(grid);
         return grid;
     }
 
@@ -89,7 +90,7 @@ public final class SavedRunChange {
             SavedOptions saved = new SavedOptions(request, start.tree(), newOptions);
             return saved.oneCommandWith(typed).flatMap(all -> {
                 Request base = withSet(start, all).with(newEdits);
-                return isUsable(read(base.silent(), all, saved.kept()))
+                return keepsIndexes(withSet(start.silent(), all)) && isUsable(read(base.silent(), all, saved.kept()))
                         ? Optional.of(read(base, all, saved.kept()))
                         : Optional.empty();
             });
@@ -107,6 +108,13 @@ public final class SavedRunChange {
                         .read()
                         .definition())
                 .equals(Optional.of(record.definition()));
+    }
+
+    /** An index counts in the saved scenario, to which a list of keys may have added requests. */
+    private boolean keepsIndexes(Request beforeLists) {
+        return newEdits.stream().noneMatch(edit -> edit.path().matches("workload[.\\[].*"))
+                || beforeLists.tree().mappingsIn("workload").size()
+                        == request.unchanged().tree().mappingsIn("workload").size();
     }
 
     /** A saved option must not undo a new {@code --set}, and no program may run that the user has not allowed. */

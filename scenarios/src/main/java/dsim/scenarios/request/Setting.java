@@ -36,7 +36,8 @@ public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableLi
         return ShortOption.named(given.option()).isPresent();
     }
 
-    List<Edit> edits(String value) {
+    /** The edits for one of the values. */
+    public List<Edit> edits(String value) {
         return paths.stream()
                 .map(path -> new Edit(Edit.Author.USER, given, path + "=" + value))
                 .toList();
