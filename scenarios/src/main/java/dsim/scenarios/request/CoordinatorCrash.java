@@ -163,7 +163,7 @@ final class CoordinatorCrash {
                 && request.tree().text("scenario").orElse("").equals(LAB);
     }
 
-    private static boolean allGroupsHave(Tree.Mapping scenario, String parameter, String value) {
+    static boolean allGroupsHave(Tree.Mapping scenario, String parameter, String value) {
         return scenario.mappingsIn("nodes").values().stream()
                 .allMatch(group -> group.text("params", parameter).orElse("").equals(value));
     }

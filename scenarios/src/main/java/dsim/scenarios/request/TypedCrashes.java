@@ -1,5 +1,6 @@
 package dsim.scenarios.request;
 
+import com.google.common.collect.Range;
 import dsim.actor.Address;
 import dsim.fault.FaultSchedule;
 import dsim.fault.Target;
@@ -29,6 +30,9 @@ final class TypedCrashes {
     private final String coordinator;
     private final boolean hasProbes;
 
+    /** Whether another process may lead by the time of the second crash, after a probe or a restart. */
+    private final boolean mayHaveSuccessor;
+
     /**
      * Compares the crashes of a request with the lab's plan.
      *
@@ -48,20 +52,20 @@ final class TypedCrashes {
                 ? nodes.addresses().get(0).host()
                 : LEADER;
         this.coordinator = listedCoordinator.orElse(labsTarget);
-        this.hasProbes = tree.mappingsIn("nodes").values().stream()
-                .anyMatch(
-                        group -> !group.text("params", "probe-every").orElse("").equals("never"));
+        this.hasProbes = !CoordinatorCrash.allGroupsHave(tree, "probe-every", "never");
+        this.mayHaveSuccessor =
+                hasProbes || (crashes.size() > 1 && !CoordinatorCrash.allGroupsHave(tree, "answer-within", "1s"));
     }
 
     boolean replaceLabsCrash() {
         return crashes.stream().anyMatch(crash -> makesLabsCrashIdle(crash) || isMadeIdle(crash));
     }
 
-    /** A restart at the time of the lab's crash comes after that crash. */
+    /** Nobody leads yet at 0 s. A restart at the time of the lab's crash comes after that crash. */
     private boolean makesLabsCrashIdle(ShortFault crash) {
-        return FaultPlan.begin(crash).compareTo(labsCrash.at()) < 0
+        return Range.open(Duration.ZERO, labsCrash.at()).contains(FaultPlan.begin(crash))
                 && (crash.nodes().contains(coordinator) || crash.nodes().contains(LEADER))
-                && (crash.lasting().isEmpty() || returnsAfterLabsCrash(crash))
+                && (crash.lasting().isEmpty() || FaultPlan.end(crash).compareTo(labsCrash.at()) >= 0)
                 && stillMeansCoordinator(labsTarget);
     }
 
@@ -72,13 +76,8 @@ final class TypedCrashes {
                 && crash.nodes().stream().allMatch(this::stillMeansCoordinator);
     }
 
-    /** With probes, a successor may lead by the time of the second crash. */
     private boolean stillMeansCoordinator(String word) {
-        return word.equals(LEADER) ? !hasProbes : word.equals(coordinator);
-    }
-
-    private boolean returnsAfterLabsCrash(ShortFault crash) {
-        return crash.lasting().isPresent() && FaultPlan.end(crash).compareTo(labsCrash.at()) >= 0;
+        return word.equals(LEADER) ? !mayHaveSuccessor : word.equals(coordinator);
     }
 
     /** The process that has to start the election, unless the user has chosen a starter. */
@@ -86,7 +85,8 @@ final class TypedCrashes {
         Address usual = election.nodes().get(0);
         boolean isGone =
                 crashesBeforeElection(usual).anyMatch(crash -> crash.lasting().isEmpty());
-        boolean beginsOtherwise = hasProbes || crashes.stream().anyMatch(this::returnsAfterLabsCrash);
+        boolean beginsOtherwise =
+                hasProbes || crashes.stream().anyMatch(crash -> crash.lasting().isPresent());
         if (!isGone || (beginsOtherwise && !replaceLabsCrash())) {
             return usual;
         }

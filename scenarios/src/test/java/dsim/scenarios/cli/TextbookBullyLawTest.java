@@ -178,6 +178,8 @@ class TextbookBullyLawTest {
     /** The digests are from 0.18.0, in which these runs pass. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        --crash p5@500ms --crash p3@495ms+500ms                                    | 32277246d06d994365b230bdb49410d2
+        --crash leader@1500ms --crash p3@1s+100ms --answer-within 100ms            | 6b08b18c9155ca210fd66571f330ad94
         --crash p9,p10@1500ms                                                      | 5d9883c8840a7d189b16a9eef90ec638
         --crash p10@100ms+200ms                                                    | 53f2832e0b0a83b3b51ae3c08f90b39c
         --crash p5@500ms+10s                                                       | 30862244cd4d6516b716cab49eac62e4
