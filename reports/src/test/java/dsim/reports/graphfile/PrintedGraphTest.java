@@ -70,6 +70,18 @@ class PrintedGraphTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "[[0, 1, 1, 0], [1, 0, 1, 0], [1, 1, 0, 1], [0, 0, 1, 0]]",
+                "[0, 1, 1, 0]~[1, 0, 1, 0]~[1, 1, 0, 1]~[0, 0, 1, 0]",
+                "[[0. 1. 1. 0.]~ [1. 0. 1. 0.]~ [1. 1. 0. 1.]~ [0. 0. 1. 0.]]",
+            })
+    void readsAPrintedMatrix(String text) {
+        assertGraph(read(text, true), text);
+        assertGraph(read(text, false), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "A: {B, C}~B: {C}~C: {D}~D: set()",
                 "the overlay~A [B, C]~B [A, C]~C [A, B, D]~D [C]",
                 "A -> (B, C)~B -> (C,)~C -> (D,)~D -> ()",
