@@ -8,6 +8,7 @@ import dsim.document.Facts;
 import dsim.document.Value;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,5 +35,34 @@ class LiveClockTest {
                         .facts().stream()
                                 .collect(Collectors.toMap(
                                         Facts.Fact::key, fact -> ((Value.Quantity) fact.value()).value())));
+    }
+
+    @Test
+    void reportsTheFirstRoundWithAnEstimateIfAFollowerBecomesMaster() {
+        LiveClock clock = new LiveClock(Optional.empty(), true, Optional.empty());
+        ClockObservation corrected = new ClockObservation.Corrected(Duration.ofSeconds(1));
+        for (ClockObservation seen :
+                List.of(corrected, estimate(50, 7), estimate(40, 8), corrected, estimate(10, 0), corrected)) {
+            clock.on(new TraceEvent().set(TraceEvent.Kind.OBSERVATION, 0, Address.of("node", 1), seen));
+        }
+
+        assertEquals(
+                List.of(8.0),
+                ((Facts) clock.sections().get(0))
+                        .facts().stream()
+                                .filter(fact -> fact.key().equals("offset"))
+                                .map(fact -> ((Value.Quantity) fact.value()).value())
+                                .toList());
+    }
+
+    private static ClockObservation estimate(long roundTripMillis, long offsetSeconds) {
+        Duration roundTrip = Duration.ofMillis(roundTripMillis);
+        return new ClockObservation.Estimated(
+                Address.of("other", 1),
+                Instant.EPOCH,
+                roundTrip,
+                Instant.EPOCH,
+                Duration.ofSeconds(offsetSeconds),
+                roundTrip.dividedBy(2));
     }
 }
