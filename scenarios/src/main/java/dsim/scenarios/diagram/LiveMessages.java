@@ -26,17 +26,24 @@ import java.util.Set;
  * arrival is matched with the oldest equal message that is on its way to the receiver. If there is none, it is matched
  * with the oldest message of its type, because a wire format may round or omit fields.
  *
+ * <p>A call ends when the caller closes its connection. From then on, no reply can arrive. Neither can a request that
+ * has been answered. So a message that has missed its arrival does not take the arrival of a later call.
+ *
  * <p>Known limits: messages of one type that travel to one receiver at the same time may swap their senders, even if
  * one of them comes from another program. And if a server takes a new connection for a request, before the client has
- * sent one, that request is matched with the next connection.
+ * sent one, the arrival and the send stay unmatched.
  */
 public final class LiveMessages {
 
     /** The limit for each receiver. Some messages never arrive, so the oldest messages are forgotten. */
     private static final int UNDER_WAY_MAX = 10_000;
 
-    /** A message with the id of its event. The ids of a live run increase. */
-    private record Sent(long id, Address from, Object message) {}
+    /**
+     * A message with the id of its event. The ids of a live run increase.
+     *
+     * @param isReply whether it was sent to an address that no local node listens at, such as a caller's temporary port
+     */
+    private record Sent(long id, Address from, Object message, boolean isReply) {}
 
     private record Connection(Address node, Address peer) {}
 
@@ -45,6 +52,12 @@ public final class LiveMessages {
 
     /** Who has last called a node from an address: a local node, or else the address itself. */
     private final Map<Connection, Address> callers = new HashMap<>();
+
+    /** The first message of each call to a local node, until the caller closes the connection. */
+    private final Map<Connection, Sent> requests = new HashMap<>();
+
+    /** The open calls whose caller has received something. */
+    private final Set<Connection> answered = new HashSet<>();
 
     /** The addresses that a node has called first, so they are no temporary ports. */
     private final Set<Address> listeners = new HashSet<>();
@@ -55,7 +68,7 @@ public final class LiveMessages {
     private List<Group> groups = List.of();
 
     /** The network duplicates or drops a message directly after it was sent. */
-    private Sent lastSent = new Sent(0, TraceEvent.noNode(), "");
+    private Sent lastSent = new Sent(0, TraceEvent.noNode(), "", false);
 
     /** Declares the run's scenario, which says whether a node is down before its first start. */
     LiveMessages among(Scenario scenario) {
@@ -85,7 +98,7 @@ public final class LiveMessages {
     TraceEvent resolve(TraceEvent event) {
         Connection connection = new Connection(event.node(), event.peer());
         Address peer = callers.getOrDefault(connection, event.peer());
-        Sent sent = new Sent(event.message(), event.node(), event.subject());
+        Sent sent = new Sent(event.message(), event.node(), event.subject(), !isNode(event.peer()));
         switch (event.kind()) {
             case START -> {
                 if (!event.subject().equals(1) || startsLate(event.node())) {
@@ -98,7 +111,10 @@ public final class LiveMessages {
                 if (!callers.containsKey(connection)) {
                     listeners.add(peer);
                 }
-                if (isNode(peer)) {
+                if (!sent.isReply()) {
+                    requests.putIfAbsent(connection, sent);
+                }
+                if (!sent.isReply() || requests.containsKey(new Connection(peer, event.node()))) {
                     underWayTo(peer).add(sent);
                 }
             }
@@ -109,13 +125,25 @@ public final class LiveMessages {
                 }
             }
             case DELIVER -> {
-                sent = take(event, peer).orElse(new Sent(event.message(), event.peer(), event.subject()));
+                sent = take(event, peer).orElse(new Sent(event.message(), event.peer(), event.subject(), false));
                 peer = sent.from();
                 callers.put(connection, peer);
+                if (requests.containsKey(connection)) {
+                    answered.add(connection);
+                }
             }
+            case CLOSE -> endCall(new Connection(event.node(), (Address) event.subject()));
             default -> {}
         }
         return with(event, peer, sent);
+    }
+
+    private void endCall(Connection call) {
+        Sent request = requests.remove(call);
+        if (answered.remove(call)) {
+            underWayTo(call.peer()).remove(request);
+        }
+        underWayTo(call.node()).removeIf(sent -> sent.isReply() && sent.from().equals(call.peer()));
     }
 
     /** Whether the arrival or drop that {@link #resolve} has just returned was matched with a send. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveMessagesTest {
 
@@ -76,6 +77,61 @@ class LiveMessagesTest {
         on(Kind.DELIVER, P3, P1, new Ping(5700, P1));
 
         assertEquals(List.of(4L, 2L, 3L), sendTimesOfArrivals());
+    }
+
+    private void close(Address node, Address peer) {
+        recorder.on(new TraceEvent().set(Kind.CLOSE, id, node, peer));
+    }
+
+    /** p1 calls p3 and gets an answer. The wire format changes both messages. Returns the times of the two sends. */
+    private List<Long> call() {
+        long before = id;
+        on(Kind.SEND, P1, P3, new Ping(1, P1));
+        on(Kind.DELIVER, P3, PORT, new Ping(0, P1));
+        on(Kind.SEND, P3, PORT, new Ping(2, P3));
+        on(Kind.DELIVER, P1, P3, new Ping(0, P3));
+        close(P1, P3);
+        return List.of(before + 1, before + 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void forgetsAReplyIfItsCallerHasHungUp(boolean hangsUpFirst) {
+        on(Kind.SEND, P1, P3, new Ping(1, P1));
+        if (hangsUpFirst) {
+            close(P1, P3);
+        }
+        on(Kind.DELIVER, P3, PORT, new Ping(0, P1));
+        on(Kind.SEND, P3, PORT, new Ping(2, P3));
+        if (!hangsUpFirst) {
+            close(P1, P3);
+        }
+        List<Long> next = call();
+
+        assertEquals(List.of(1L, next.get(0), next.get(1)), sendTimesOfArrivals());
+    }
+
+    @Test
+    void forgetsARequestThatWasAnsweredBeforeItWasSent() {
+        on(Kind.DELIVER, P3, PORT, new Ping(0, P1));
+        on(Kind.SEND, P3, PORT, new Ping(2, P3));
+        on(Kind.SEND, P1, P3, new Ping(1, P1));
+        on(Kind.DELIVER, P1, P3, new Ping(0, P3));
+        close(P1, P3);
+
+        assertEquals(call(), sendTimesOfArrivals().subList(2, 4));
+    }
+
+    @Test
+    void keepsTheMessagesOfOtherCallsWhenACallEnds() {
+        on(Kind.SEND, P1, P3, "unanswered");
+        close(P1, P3);
+        on(Kind.SEND, P3, P1, "in the other direction");
+        call();
+        on(Kind.DELIVER, P3, PORT, "unanswered");
+        on(Kind.DELIVER, P1, PORT, "in the other direction");
+
+        assertEquals(List.of(3L, 5L, 1L, 2L), sendTimesOfArrivals());
     }
 
     @Test

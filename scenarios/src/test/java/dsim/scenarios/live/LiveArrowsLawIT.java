@@ -97,6 +97,36 @@ class LiveArrowsLawIT {
                         .toList());
     }
 
+    /** The client waits for each reply before it calls again, so no message is on its way when a reply arrives. */
+    @Test
+    void drawsNoArrowAcrossTheEndOfARound() throws IOException {
+        Files.writeString(directory.resolve("lab.yaml"), """
+            stop: {at: 10min}
+            nodes:
+              server: {run: time-server, params: {dialect: text}}
+              phone: {run: cristian, params: {dialect: text, every: 50ms, answer-within: 10min}}
+            """);
+        try (Running live = Shell.in(directory)
+                .start("live run lab.yaml --as-planned --record run.rec --html live.html".split(" "))) {
+            live.records(directory.resolve("run.rec"), "sends TimeRequest\\[attempt=20]")
+                    .stop();
+        }
+
+        List<Arrow> arrows = assertLaw(Set.of("TimeRequest", "TimeReply"));
+
+        List<Long> roundEnds = arrows.stream()
+                .filter(arrow -> arrow.to().equals("phone"))
+                .flatMap(reply -> reply.arrivalNanos().stream())
+                .toList();
+        assertTrue(roundEnds.size() >= 19, roundEnds.toString());
+        for (Arrow arrow : arrows) {
+            for (long arrival : arrow.arrivalNanos()) {
+                assertFalse(
+                        roundEnds.stream().anyMatch(end -> arrow.sentNanos() < end && end < arrival), arrow.toString());
+            }
+        }
+    }
+
     private List<Arrow> assertLaw(Set<String> unsentTypes) throws IOException {
         run("replay run.rec --html replay.html");
         run("export run.rec --format perfetto --out trace.json").assertSays(ExitCode.OK);
