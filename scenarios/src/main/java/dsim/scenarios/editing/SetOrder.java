@@ -29,17 +29,29 @@ final class SetOrder {
 
     /** The request with the edits of the lists. */
     Request combined() {
-        if (lists.apply(request).edits().equals(request.edits())) {
+        List<Edit.Given> options = lists.apply(request).edits().stream()
+                .filter(edit -> !request.edits().contains(edit))
+                .map(Edit::given)
+                .distinct()
+                .toList();
+        if (options.isEmpty()) {
             return request;
         }
+        // Like any new option, a new list may replace a saved value.
+        boolean hasNewList = !options.stream().allMatch(request.source().options()::repeats);
         List<Edit> before = new ArrayList<>(request.edits());
-        for (Edit edit : Lists.reverse(request.edits())) {
-            if (edit.author() == Edit.Author.USER
-                    && isLost(edit, request.silent().keeping(before::contains))) {
+        for (Edit edit : Lists.reverse(hasNewList ? request.newEdits() : request.edits())) {
+            Request with = request.silent().keeping(before::contains);
+            if (edit.author() != Edit.Author.USER || !isLost(edit, with)) {
+                continue;
+            }
+            if (changes(edit, listed(with))) {
                 // Later edits of the same list follow, because they may shift its entries.
                 String entry = edit.path().replaceFirst("\\[.*", "") + "[";
                 before.subList(before.indexOf(edit), before.size())
                         .removeIf(later -> later.equals(edit) || later.path().startsWith(entry));
+            } else {
+                request.reader().warn(edit.given() + " has no effect, because " + options.get(0) + " replaces it");
             }
         }
         List<Edit> after = new ArrayList<>(request.edits());

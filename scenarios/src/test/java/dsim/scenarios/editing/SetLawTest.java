@@ -243,13 +243,33 @@ class SetLawTest {
         assertEquals(dsim.digest("run saved"), dsim.digest("run ring --ids 5,9,3 --set nodes.p.run=ring"));
     }
 
-    @Test
-    void aValueThatAListRemovesIsRefused() {
+    /** These commands have always run, so they get a warning instead of a refusal. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ring --ids 5,9,3           | nodes.p.identity=[5,9,3]
+        berkeley --clock 3:00,3:25 | nodes.sols.clock.drift=9ppm
+        chord --ids 32,45,80       | nodes.n.params.ids[0]=4
+        ring --starter 3           | workload[0].node.last=p
+        """)
+    void aValueThatAnInputReplacesGetsAWarning(String exercise, String value) {
         Commands commands = new Commands(root);
 
-        commands.run("run ring --ids 5,9,3 --set nodes.p.identity=random").assertSays(ExitCode.USAGE, "identity");
-        commands.run("run berkeley --clock 3:00,3:25 --set nodes.sols.clock.drift=9ppm")
-                .assertSays(ExitCode.USAGE, "sols");
+        Shell.Said said = commands.run("run " + exercise + " --set " + value + " --json");
+
+        assertEquals(commands.digest("run " + exercise), digestIn(said));
+        assertTrue(said.err().contains(value), said.err());
+    }
+
+    @Test
+    void aNewListReplacesASavedValue() {
+        Commands commands = new Commands(root);
+        commands.json("run berkeley --set nodes.fourth={\"run\":\"berkeley-slave\"} --out saved");
+
+        assertEquals(
+                3,
+                commands.json("run saved --clock 3:00,3:25,2:50")
+                        .required("round")
+                        .size());
     }
 
     @Test
