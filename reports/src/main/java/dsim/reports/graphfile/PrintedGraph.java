@@ -35,7 +35,7 @@ final class PrintedGraph {
     private final boolean isTable;
 
     private boolean hasEnclosedRows;
-    private boolean hasListsOfNeighbours;
+    private int listsOfNeighbours;
 
     private PrintedGraph(String head) {
         isTable = head.contains("\t") || head.contains(";");
@@ -80,8 +80,9 @@ final class PrintedGraph {
         return Optional.of(graph);
     }
 
+    /** A tuple can be a node, but a list cannot. So a line such as {@code [10:00 a.m.] p1 p2} is a row of a table. */
     private boolean isPrinted(List<PythonValue> line) {
-        return !line.get(0).isWord() || endsWithNeighbours(line) || endsWithRows(line);
+        return isEnclosed(line) || line.get(0).kind() == Kind.TUPLE || endsWithNeighbours(line) || endsWithRows(line);
     }
 
     /**
@@ -136,7 +137,7 @@ final class PrintedGraph {
         List<PythonValue> row = row(line);
         hasEnclosedRows |= isEnclosed(line);
         if (endsWithNeighbours(row)) {
-            hasListsOfNeighbours = true;
+            listsOfNeighbours++;
             append(String.join(" ", Lists.transform(row.subList(0, row.size() - 1), PythonValue::name)), nodes);
             PythonValue list = last(row);
             list.items()
@@ -164,24 +165,30 @@ final class PrintedGraph {
         return !Collections.disjoint(nodes, neighbours);
     }
 
-    /** Whether nodes are followed by their neighbours. Lists of measurements have far more values than lines. */
+    /**
+     * Whether nodes are followed by their neighbours. In a table of measurements, most lines repeat an earlier line's
+     * first value, or there are far more values than lines.
+     */
     boolean isAdjacencyList() {
-        return hasListsOfNeighbours && isLinked() && neighbours.size() <= 4 * nodes.size();
+        return listsOfNeighbours > 0
+                && listsOfNeighbours < 2 * nodes.size()
+                && isLinked()
+                && neighbours.size() <= 4 * nodes.size();
     }
 
     /** Whether the rows must be rewritten before they can be read as edges. */
     boolean isEdgeList() {
-        return !hasListsOfNeighbours && (hasEnclosedRows || !isTable);
+        return listsOfNeighbours == 0 && (hasEnclosedRows || !isTable);
     }
 
     /** Whether the rows may be edges, although the user has not said so. */
     boolean suggestsEdges() {
-        return hasEnclosedRows && !hasListsOfNeighbours && isLinked() && nodes.size() > 1;
+        return hasEnclosedRows && listsOfNeighbours == 0 && isLinked() && nodes.size() > 1;
     }
 
     /** A warning for the reader of adjacency lists, if the rows do not show their nodes clearly. */
     Optional<String> doubtOfLists() {
-        if (hasEnclosedRows && !hasListsOfNeighbours) {
+        if (hasEnclosedRows && listsOfNeighbours == 0) {
             return Optional.of("the first item of each list was taken for a node, and the others for its neighbours."
                     + " If that is wrong, print lines such as 3: [1, 2]");
         }

@@ -70,6 +70,23 @@ class PrintedGraphTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "source,target~[AS 0] Net,[AS 1] Net~[AS 0] Net,[AS 2] Net~[AS 1] Net,[AS 2] Net~[AS 2] Net,[AS 3] Net",
+                "time,source,target~[4 Mar 10:00],a,b~[4 Mar 10:01],a,c~[4 Mar 10:02],b,c~[4 Mar 10:03],c,d"
+            })
+    void leavesATableWhoseRowsBeginWithABracket(String table) {
+        assertGraph(GraphFile.readColumns(table.replace('~', '\n'), "source", "target"), table);
+    }
+
+    @Test
+    void takesNoTableOfRepeatedMeasurementsForAnAdjacencyList() {
+        String table = "degree,range\n" + "1,[0 3]\n2,[1 4]\n".repeat(5);
+
+        assertEquals(Optional.empty(), GraphFile.read("file", table, false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "[[0, 1, 1, 0], [1, 0, 1, 0], [1, 1, 0, 1], [0, 0, 1, 0]]",
                 "[0, 1, 1, 0]~[1, 0, 1, 0]~[1, 1, 0, 1]~[0, 0, 1, 0]",
                 "[[0. 1. 1. 0.]~ [1. 0. 1. 0.]~ [1. 1. 0. 1.]~ [0. 0. 1. 0.]]",

@@ -72,7 +72,8 @@ final class RateSquare {
      * Such a table is square, has no times, and has a 1 in each row and in each column.
      */
     static void refuseUnnamedRows(DelimitedTable table) {
-        List<Integer> rates = table.columns(column -> CurrencyNames.isAnyCode(table.name(column)));
+        List<Integer> rates = table.columns(
+                column -> CurrencyNames.isAnyCode(table.name(column)) && !CurrencyNames.isPair(table.name(column)));
         List<TableRow> rows = table.sample();
         boolean mayBeMatrix = rates.size() > 1
                 && (rates.get(0) == 0 || table.isIndex(0))

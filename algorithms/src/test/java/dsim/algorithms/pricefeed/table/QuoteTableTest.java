@@ -50,6 +50,7 @@ class QuoteTableTest {
                 "SYMBOL,BID,ASK~EURUSD,1.2,1.25 | EUR,USD,1.2~USD,EUR,0.8",
                 ",USD,EUR~USD,1,0.9~EUR,1.1,1 | USD,EUR,0.9~EUR,USD,1.1",
                 "USD,EUR~1,0.9~1,0.8 | 0,USD,EUR,0.9~0.000001,USD,EUR,0.8",
+                "EURUSD,GBPUSD~1.0,1.2~1.1,1.0 | 0,EUR,USD,1.0~0,GBP,USD,1.2~0.000001,EUR,USD,1.1~0.000001,GBP,USD,1.0",
                 "time,USD,CHF~1,1,0.99~2,1,1 | 1,USD,CHF,0.99~2,USD,CHF,1",
                 "Date, USD, JPY, CZK, ~5 March 2031, 1.2, N/A, N/A, ~4 March 2031, 1.1, 150, N/A,"
                         + " | 1930348800,EUR,USD,1.1~1930348800,EUR,JPY,150~1930435200,EUR,USD,1.2",
