@@ -34,11 +34,15 @@ final class PrintedGraph {
     /** Whether tabs or semicolons separate the cells, so that the reader of tables accepts tuples as names. */
     private final boolean isTable;
 
+    /** Whether the lines may be like {@code 3: [1, 2]}, which no table of measurements has. */
+    private final boolean hasColons;
+
     private boolean hasEnclosedRows;
     private int listsOfNeighbours;
 
     private PrintedGraph(String head) {
         isTable = head.contains("\t") || head.contains(";");
+        hasColons = head.contains(": ");
     }
 
     /**
@@ -80,9 +84,12 @@ final class PrintedGraph {
         return Optional.of(graph);
     }
 
-    /** A tuple can be a node, but a list cannot. So a line such as {@code [10:00 a.m.] p1 p2} is a row of a table. */
+    /** A line that begins with a list and goes on with words, such as {@code [4 Mar] p1 p2}, is a row of a table. */
     private boolean isPrinted(List<PythonValue> line) {
-        return isEnclosed(line) || line.get(0).kind() == Kind.TUPLE || endsWithNeighbours(line) || endsWithRows(line);
+        return line.stream().noneMatch(PythonValue::isWord)
+                || line.get(0).kind() == Kind.TUPLE
+                || endsWithNeighbours(line)
+                || endsWithRows(line);
     }
 
     /**
@@ -171,7 +178,7 @@ final class PrintedGraph {
      */
     boolean isAdjacencyList() {
         return listsOfNeighbours > 0
-                && listsOfNeighbours < 2 * nodes.size()
+                && (hasColons || listsOfNeighbours < 2 * nodes.size())
                 && isLinked()
                 && neighbours.size() <= 4 * nodes.size();
     }

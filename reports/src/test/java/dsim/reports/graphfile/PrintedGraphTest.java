@@ -78,6 +78,16 @@ class PrintedGraphTest {
     }
 
     @Test
+    void readsEdgesBetweenAddressesFromJson() {
+        List<String> names = IntStream.range(0, 4)
+                .mapToObj(i -> "['127.0.0.1', 600" + i + "]")
+                .toList();
+        String text = text("A B~A C~B C~C D", names);
+
+        assertGraph(read(text, true), text);
+    }
+
+    @Test
     void takesNoTableOfRepeatedMeasurementsForAnAdjacencyList() {
         String table = "degree,range\n" + "1,[0 3]\n2,[1 4]\n".repeat(5);
 
@@ -100,6 +110,7 @@ class PrintedGraphTest {
     @ValueSource(
             strings = {
                 "A: {B, C}~B: {C}~C: {D}~D: set()",
+                "A: [B]~A: [B, C]~B: [C]~C: [D]~A: [B, C]~B: [C]~C: [D]",
                 "the overlay~A [B, C]~B [A, C]~C [A, B, D]~D [C]",
                 "A -> (B, C)~B -> (C,)~C -> (D,)~D -> ()",
                 "(A, [B, C])~(B, [C])~(C, [D])~(D, [])",
