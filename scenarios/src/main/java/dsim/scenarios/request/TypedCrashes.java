@@ -29,6 +29,7 @@ final class TypedCrashes {
 
     private final String coordinator;
     private final boolean hasProbes;
+    private final boolean hasRestart;
 
     /** Whether another process may lead by the time of the second crash, after a probe or a restart. */
     private final boolean mayHaveSuccessor;
@@ -53,8 +54,9 @@ final class TypedCrashes {
                 : LEADER;
         this.coordinator = listedCoordinator.orElse(labsTarget);
         this.hasProbes = !CoordinatorCrash.allGroupsHave(tree, "probe-every", "never");
-        this.mayHaveSuccessor =
-                hasProbes || (crashes.size() > 1 && !CoordinatorCrash.allGroupsHave(tree, "answer-within", "1s"));
+        this.hasRestart = crashes.stream().anyMatch(crash -> crash.lasting().isPresent());
+        this.mayHaveSuccessor = hasProbes
+                || (hasRestart && crashes.size() > 1 && !CoordinatorCrash.allGroupsHave(tree, "answer-within", "1s"));
     }
 
     boolean replaceLabsCrash() {
@@ -85,8 +87,7 @@ final class TypedCrashes {
         Address usual = election.nodes().get(0);
         boolean isGone =
                 crashesBeforeElection(usual).anyMatch(crash -> crash.lasting().isEmpty());
-        boolean beginsOtherwise =
-                hasProbes || crashes.stream().anyMatch(crash -> crash.lasting().isPresent());
+        boolean beginsOtherwise = hasProbes || hasRestart;
         if (!isGone || (beginsOtherwise && !replaceLabsCrash())) {
             return usual;
         }

@@ -151,6 +151,7 @@ class TextbookBullyLawTest {
         --ids 1,2,3,4,5,6,7,8 --starter 5 --crash p8@1s+10s        | p5 | 23
         --nodes 5 --crash p5@1s+10s                                | p1 | 24
         --set workload[0].node=p8 --crash leader@500ms             | p8 | 13
+        --crash leader@1500ms --crash p3@5s --answer-within 500ms  | p5 | 34
         --crash p5@500ms                                           | p1 | 77
         --crash p1,p5,p10@500ms                                    | p2 | 61
         """)
