@@ -153,7 +153,7 @@ public final class LiveDetector implements LiveObserver {
                         Column.numbers("price", "", ""))
                 .leading(3);
         String loss = request.config().isOnExchange() ? "price withdrawn" : "quote expired";
-        ImmutableList.Builder<Section> sections = ImmutableList.builder();
+        ImmutableList.Builder<Section> factors = ImmutableList.builder();
         int number = 0;
         for (Opportunity each : opportunities) {
             number++;
@@ -167,13 +167,14 @@ public final class LiveDetector implements LiveObserver {
                             .orElse(Value.NONE),
                     each.end.map(end -> end.isStale() ? loss : "new price").orElse("open"));
             addSteps(steps, number, each.cycle);
-            sections.add(new Hint.CsvResult(
+            factors.add(new Hint.CsvResult(
                     "factor",
                     number + ": " + each.cycle.route(),
                     each.cycle.factor().doubleValue(),
                     ""));
         }
-        return sections.add(
+        return ImmutableList.<Section>builder()
+                .add(
                         Facts.of(
                                 "detection",
                                 "Detection",
@@ -191,6 +192,7 @@ public final class LiveDetector implements LiveObserver {
                                                 : "")
                                 .showing(Facts.topLevel(warning())),
                         DeprecatedFields.of(opportunities, isLimited, quotes.measurement(), reactionNanos))
+                .addAll(factors.build())
                 .build();
     }
 
