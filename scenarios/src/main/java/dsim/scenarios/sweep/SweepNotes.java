@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -103,7 +102,7 @@ final class SweepNotes {
         boolean hasOneElection = points.stream()
                 .allMatch(point -> point.runs().stream()
                         .allMatch(run -> run.value("election.count").orElse(0) == 1));
-        boolean changes = Set.copyOf(starters.values()).size() > 1;
+        boolean changes = starters.values().stream().distinct().count() > 1;
         return hasOneElection || changes ? StarterNote.of(starters, first.scenario()) : "";
     }
 
