@@ -108,7 +108,12 @@ class SetLawTest {
 
             assertEquals(expected, digest("saved --set " + change), "saved: " + command);
             Optional<String> together = digest(command);
-            if (together.isPresent()) {
+            if (together.isPresent()
+                    && exercise.contains("--ids")
+                    && change.path().contains(".params.ids[")) {
+                // In one command, --ids sets this value too, and wins as it always has.
+                assertEquals(digest(exercise), together, command);
+            } else if (together.isPresent()) {
                 boolean precedesKeys =
                         exercise.matches(".*--key \\d+,.*") && change.path().startsWith("workload");
                 assertEquals(precedesKeys ? digest(inEditedFile(exercise, change)) : expected, together, command);
