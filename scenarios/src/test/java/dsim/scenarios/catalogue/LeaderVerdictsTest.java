@@ -1,10 +1,12 @@
 package dsim.scenarios.catalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Status;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunTimeline;
@@ -31,16 +33,13 @@ class LeaderVerdictsTest {
     @TempDir
     private Path directory;
 
+    /** Both faults drop the same messages. Only behind a partition, a short overlap is no handover. */
     @Test
     void agreeWithTheTimelineOfTheSameReport() {
         Set<Boolean> seen = new TreeSet<>();
         for (int seed = 1; seed <= 40; seed++) {
-            String faults =
-                    "[{at: 5s, for: 20s, crash: leader}, {at: 30s, for: %ds, partition: {blocks: [[p3], [p1, p2, p4, p5, p6, p7]]}}]"
-                            .formatted(6 + seed % 7);
             RunTimeline timeline = new RunTimeline();
-            RunResult run = ScenarioRun.of(
-                    ChangedScenario.of("bully-leader-crash; seed=" + seed + "; faults=" + faults), timeline);
+            RunResult run = ScenarioRun.of(withFault(seed, "cut: {between: [p3, [p1, p2, p4, p5, p6, p7]]}"), timeline);
             JsonNode spans = JsonMapper.shared()
                     .valueToTree(JsonPrinter.object(
                             new RunReport(run).charts(timeline).document()))
@@ -49,9 +48,19 @@ class LeaderVerdictsTest {
             boolean isAllowed = longestOverlap(spans) <= HANDOVER_SECONDS;
 
             assertEquals(isAllowed, run.verdicts().get(0).holds(), "seed " + seed);
+            if (isAllowed && longestOverlap(spans) > 1) {
+                RunResult split = ScenarioRun.of(withFault(seed, "partition: {blocks: [[p3], all]}"));
+                assertFalse(split.verdicts().get(0).holds(), "partition, seed " + seed);
+            }
             seen.add(isAllowed);
         }
         assertEquals(Set.of(true, false), seen);
+    }
+
+    private static Scenario withFault(int seed, String isolation) {
+        return ChangedScenario.of(
+                "bully-leader-crash; seed=%d; faults=[{at: 5s, for: 20s, crash: leader}, {at: 30s, for: %ds, %s}]"
+                        .formatted(seed, 6 + seed % 7, isolation));
     }
 
     private static double longestOverlap(JsonNode spans) {
