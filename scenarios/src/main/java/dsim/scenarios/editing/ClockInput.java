@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import dsim.algorithms.lab.Input.Places;
 import dsim.scenarios.compile.Edit;
@@ -172,7 +173,7 @@ final class ClockInput {
             }
         }
         return timed.isEmpty() || samples.isEmpty()
-                ? Map.of()
+                ? ImmutableMap.of()
                 : TimesOfDay.offsetsFrom(
                         timed.get(0),
                         samples,

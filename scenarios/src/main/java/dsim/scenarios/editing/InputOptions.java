@@ -3,6 +3,7 @@ package dsim.scenarios.editing;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
@@ -208,7 +209,7 @@ public final class InputOptions {
     static ImmutableList<String> values(String text) {
         ImmutableList<String> values = ValueList.split(text);
         checkArgument(!values.isEmpty() && !values.contains(""), "a value or a bracket is missing");
-        checkArgument(Set.copyOf(values).size() == values.size(), "a value is given twice");
+        checkArgument(ImmutableSet.copyOf(values).size() == values.size(), "a value is given twice");
         return values;
     }
 

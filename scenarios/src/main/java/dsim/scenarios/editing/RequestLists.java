@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dsim.algorithms.lab.Input.Places;
 import dsim.scenarios.compile.Edit;
@@ -15,7 +16,6 @@ import dsim.scenarios.yaml.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads the value of an input that sets a field of requests. In an exercise, the value may be a list of keys. */
 final class RequestLists {
@@ -46,7 +46,7 @@ final class RequestLists {
         List<String> values =
                 Splitter.on(',').trimResults().splitToList(given.value().replaceFirst("^\\[(.*)]$", "$1"));
         checkArgument(!values.contains(""), "a value of the list is missing");
-        checkArgument(Set.copyOf(values).size() == values.size(), "a value is given twice");
+        checkArgument(ImmutableSet.copyOf(values).size() == values.size(), "a value is given twice");
         checkArgument(values.size() <= VALUES_MAX, "a list may have at most %s values", VALUES_MAX);
         return values;
     }
