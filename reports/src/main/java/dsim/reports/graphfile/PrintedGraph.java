@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Rewrites a graph that Python has printed as a plain list, with spaces between the names. Each line contains an edge,
@@ -23,6 +24,7 @@ import java.util.Set;
 final class PrintedGraph {
 
     private static final int SAMPLE_LINES = 100;
+    private static final Pattern LIST_AFTER_COLON = Pattern.compile("(?m)^[^#\\n]*: [\\[({]");
 
     /** Hides the separators, quotes and brackets within a name from the readers of plain lists. */
     private static final PercentEscaper NAMES = new PercentEscaper("-+_.:@/", false);
@@ -42,7 +44,7 @@ final class PrintedGraph {
 
     private PrintedGraph(String head) {
         isTable = head.contains("\t") || head.contains(";");
-        hasColons = head.contains(": ");
+        hasColons = LIST_AFTER_COLON.matcher(head).find();
     }
 
     /**

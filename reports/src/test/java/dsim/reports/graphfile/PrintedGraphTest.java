@@ -89,7 +89,7 @@ class PrintedGraphTest {
 
     @Test
     void takesNoTableOfRepeatedMeasurementsForAnAdjacencyList() {
-        String table = "degree,range\n" + "1,[0 3]\n2,[1 4]\n".repeat(5);
+        String table = "# seed: 1\ndegree,range\n" + "1,[0 3]\n2,[1 4]\n".repeat(5);
 
         assertEquals(Optional.empty(), GraphFile.read("file", table, false));
     }
