@@ -37,6 +37,7 @@ class LeaderVerdictsTest {
     @Test
     void agreeWithTheTimelineOfTheSameReport() {
         Set<Boolean> seen = new TreeSet<>();
+        int shortSplits = 0;
         for (int seed = 1; seed <= 40; seed++) {
             RunTimeline timeline = new RunTimeline();
             RunResult run = ScenarioRun.of(withFault(seed, "cut: {between: [p3, [p1, p2, p4, p5, p6, p7]]}"), timeline);
@@ -51,10 +52,12 @@ class LeaderVerdictsTest {
             if (isAllowed && longestOverlap(spans) > 1) {
                 RunResult split = ScenarioRun.of(withFault(seed, "partition: {blocks: [[p3], all]}"));
                 assertFalse(split.verdicts().get(0).holds(), "partition, seed " + seed);
+                shortSplits++;
             }
             seen.add(isAllowed);
         }
         assertEquals(Set.of(true, false), seen);
+        assertTrue(shortSplits > 0);
     }
 
     private static Scenario withFault(int seed, String isolation) {
