@@ -51,7 +51,7 @@ final class SetOrder {
                 before.subList(before.indexOf(edit), before.size())
                         .removeIf(later -> later.equals(edit) || later.path().startsWith(entry));
             } else {
-                request.reader().warn(edit.given() + " has no effect, because " + options.get(0) + " replaces it");
+                request.reader().warnOfReplaced(edit, options.get(0));
             }
         }
         List<Edit> after = new ArrayList<>(request.edits());

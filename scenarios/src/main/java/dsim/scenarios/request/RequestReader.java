@@ -137,6 +137,10 @@ public final class RequestReader {
         FaultPlan.postponedBeyond(end, request.tree(), scenario).ifPresent(this::warn);
     }
 
+    public void warnOfReplaced(Edit edit, Edit.Given replacement) {
+        warn(edit.given() + " has no effect, because " + replacement + " replaces it");
+    }
+
     public void warn(String warning) {
         if (warnings.add(warning) && !isSilent) {
             workspace.report(warning);
