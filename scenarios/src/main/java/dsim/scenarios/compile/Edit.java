@@ -127,7 +127,7 @@ public final class Edit {
         return contains(problem.place()) && !given.namesPath();
     }
 
-    boolean contains(SourceRange range) {
+    public boolean contains(SourceRange range) {
         return range.origin() == place.origin();
     }
 
