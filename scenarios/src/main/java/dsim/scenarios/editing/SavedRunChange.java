@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Edit.Given;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.CoordinatorCrash;
 import dsim.scenarios.request.FaultPlan;
 import dsim.scenarios.request.Grid;
 import dsim.scenarios.request.RecordSource;
@@ -110,11 +111,19 @@ public final class SavedRunChange {
                 .equals(Optional.of(record.definition()));
     }
 
-    /** An index counts in the saved scenario, to which a list of keys may have added requests. */
+    /**
+     * An index counts in the saved scenario, where a list of keys may have added requests, and the user's crash may
+     * have replaced the lab's crash.
+     */
     private boolean keepsIndexes(Request beforeLists) {
-        return newEdits.stream().noneMatch(edit -> edit.path().matches("workload[.\\[].*"))
-                || beforeLists.tree().mappingsIn("workload").size()
-                        == request.unchanged().tree().mappingsIn("workload").size();
+        boolean hasOtherRequests = beforeLists.tree().mappingsIn("workload").size()
+                != request.unchanged().tree().mappingsIn("workload").size();
+        boolean lacksFault = record.edits().stream().anyMatch(CoordinatorCrash::removesLabsCrash);
+        return !(hasOtherRequests && editsEntryOf("workload")) && !(lacksFault && editsEntryOf("faults"));
+    }
+
+    private boolean editsEntryOf(String list) {
+        return newEdits.stream().anyMatch(edit -> edit.path().matches(list + "[.\\[].*"));
     }
 
     /** A saved option must not undo a new {@code --set}, and no program may run that the user has not allowed. */

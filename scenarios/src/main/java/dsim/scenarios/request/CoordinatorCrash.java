@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * <p>A starter or a fault that the user has set stays as it is. Beside random faults, a planned fault may be idle, so
  * the last two rules do not apply there.
  */
-final class CoordinatorCrash {
+public final class CoordinatorCrash {
 
     private static final String LAB = "bully-coordinator-collapses";
     private static final String REMOVAL = "faults[0]=";
@@ -45,6 +45,11 @@ final class CoordinatorCrash {
         List<Edit> edits = new ArrayList<>(forNodes(request));
         edits.addAll(forCrashes(request.with(edits)));
         return edits;
+    }
+
+    /** Whether an edit is the result of rule 3. */
+    public static boolean removesLabsCrash(Edit edit) {
+        return edit.author() == Edit.Author.DSIM && edit.toString().equals(REMOVAL);
     }
 
     private static List<Edit> forNodes(Request request) {
@@ -176,9 +181,7 @@ final class CoordinatorCrash {
     /** Like {@link #isEdited}, for the user's own paths. A saved run may have lost the lab's crash already. */
     private static boolean isSetByPath(Request request, String path) {
         return request.allEdits().stream()
-                .filter(edit -> edit.author() == Edit.Author.USER
-                        ? edit.given().namesPath()
-                        : edit.toString().equals(REMOVAL))
+                .filter(edit -> edit.author() == Edit.Author.USER ? edit.given().namesPath() : removesLabsCrash(edit))
                 .anyMatch(edit -> changes(edit, path));
     }
 

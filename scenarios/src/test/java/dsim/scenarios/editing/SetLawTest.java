@@ -237,6 +237,19 @@ class SetLawTest {
         assertEquals(ExitCode.DIVERGED, dsim.run("diff saved --change " + set).exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource({"--crash p10@500ms", "--order smallest --crash p1@500ms", "'--ids 3,9,5,7 --crash 9@500ms'"})
+    void anIndexFindsTheCrashThatHasReplacedTheLabsCrash(String options) throws IOException {
+        save("bully-coordinator-collapses " + options);
+
+        JsonNode run = dsim.json("run saved --set faults[0].at=700ms");
+
+        assertEquals(List.of("700000000"), run.required("faults").findValuesAsString("firedAt"));
+        assertEquals(
+                dsim.digest("run exported.yaml --set faults[0].at=700ms"),
+                run.required("digest").asString());
+    }
+
     @Test
     void listedProcessesInheritFromTheirGroup() throws IOException {
         save("ring --ids 5,9,3");
@@ -263,6 +276,18 @@ class SetLawTest {
 
         assertEquals(commands.digest("run " + exercise), digestIn(said));
         assertTrue(said.err().contains(value), said.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ring --ids 5,9,3           | nodes.p.params.ordr=smallest  | --set nodes.p.params.ordr=smallest
+        ring --ids 5,9,3           | workload[0].nodx=2            | --set workload[0].nodx=2
+        berkeley --clock 3:00,3:25 | nodes.kmc.clock.drift=fast    | --set nodes.kmc.clock.drift=fast
+        chord --ids 3,9 --key 4,7  | workload[0].at=soon           | --set workload[0].at=soon
+        ring --order smalest       | nodes.p.params.late-after=2s  | --order smalest
+        """)
+    void aMistakeIsBlamedOnTheOptionThatContainsIt(String exercise, String value, String blamed) {
+        new Commands(root).run("run " + exercise + " --set " + value).assertSays(ExitCode.USAGE, blamed + ":");
     }
 
     @Test
