@@ -132,6 +132,20 @@ class OneAlphaTest {
     }
 
     @Test
+    void saysHowManyPeersTheFitOfOneOverlayCovers() {
+        String study = PREFERENTIAL + " --seeds 1..1";
+        JsonNode overlay = json(study).at("/overlays/0");
+        int tail = overlay.required("degrees")
+                .propertyStream()
+                .filter(degree -> Integer.parseInt(degree.getKey())
+                        >= overlay.required("xmin").asInt())
+                .mapToInt(degree -> degree.getValue().asInt())
+                .sum();
+
+        assertEquals(Set.of("1,001", Numbers.grouped(tail)), found("([\\d,]+)[\\s\\h]+peers", run(study + " --brief")));
+    }
+
+    @Test
     void measuresARecordItsScenarioAndItsGraphAlike() {
         run("run gossip-classroom --out saved");
         run("export saved --format overlay --out overlay.graphml");
