@@ -73,7 +73,8 @@ final class ClientOutcomes implements ReportObserver, StateSink {
             List<String> waiting =
                     askedAtNanos.keySet().stream().map(Address::host).toList();
             answers.add(Emphasis.PROBLEM.of("The run ended while " + subject(waiting)
-                    + " was still waiting for its answer. For a longer run, raise the scenario's stop.at."));
+                    + " was still waiting for its answer. For a longer run, raise the scenario's stop.at,"
+                    + " and any --until or --for."));
         }
         clients.entrySet().stream()
                 .sorted(Comparator.comparing(alike -> alike.getKey().isAnswer))
