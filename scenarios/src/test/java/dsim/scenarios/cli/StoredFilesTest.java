@@ -58,6 +58,7 @@ class StoredFilesTest {
     private static final String SEVENTEENTH = "0.16.0";
     private static final String EIGHTEENTH = "0.17.0";
     private static final String NINETEENTH = "0.18.0";
+    private static final String TWENTIETH = "0.19.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     /** The files of each release that replay as identical, and need no program. */
@@ -166,6 +167,7 @@ class StoredFilesTest {
                             "shortened",
                             "gcd-connections-fail")
                     .putAll(NINETEENTH, "three", "three/events.jsonl", "berkeley-times", "chord-ids", "shortened")
+                    .putAll(TWENTIETH, "three", "three/events.jsonl", "split-brain")
                     .build();
 
     @TempDir
@@ -195,7 +197,8 @@ class StoredFilesTest {
                 SIXTEENTH,
                 SEVENTEENTH,
                 EIGHTEENTH,
-                NINETEENTH)) {
+                NINETEENTH,
+                TWENTIETH)) {
             Path source = Path.of("src/test/resources/releases", release, "files");
             try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.toList()) {
@@ -293,7 +296,12 @@ class StoredFilesTest {
      * three clocks begin 0 s, 40 s and -10 s ahead, so they all end 10 s ahead.
      */
     @ParameterizedTest
-    @CsvSource({"0.17.0, printed-time, 1, 0", "0.17.0, printed-average, 3, 10", "0.18.0, printed-average, 3, 10"})
+    @CsvSource({
+        "0.17.0, printed-time, 1, 0",
+        "0.17.0, printed-average, 3, 10",
+        "0.18.0, printed-average, 3, 10",
+        "0.19.0, printed-average, 3, 10"
+    })
     void includeProgramsThatPrintTheirClocks(String release, String name, int clocks, double secondsAhead) {
         PythonLab.assumePython();
 
@@ -356,6 +364,19 @@ class StoredFilesTest {
                 20 * 2 * 8.0 * (1 << 20) / 10e6,
                 metrics.required("distribution.time.client").asDouble(),
                 0.5);
+    }
+
+    /**
+     * The starter and each higher running process ask all higher processes, and each winner tells all others. So p5 of
+     * eight causes 3 + 2 + 1 questions, and p1 of ten causes 9 + ... + 1, without the five questions of the crashed p5.
+     */
+    @ParameterizedTest
+    @CsvSource({"coordinator-returns, 6, 14", "starter-crashes, 40, 9", "set-after-ids, 1, 3"})
+    void keepTheUsersChangesOfTheTextbooksBully(String name, int questions, int announcements) {
+        JsonNode messages = identicalReplay(TWENTIETH, name).at("/metrics/messages.by-type");
+
+        assertEquals(questions, messages.required("Election").asInt());
+        assertEquals(announcements, messages.required("Coordinator").asInt());
     }
 
     /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
@@ -424,7 +445,8 @@ class StoredFilesTest {
                 SIXTEENTH,
                 SEVENTEENTH,
                 EIGHTEENTH,
-                NINETEENTH
+                NINETEENTH,
+                TWENTIETH
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -453,7 +475,8 @@ class StoredFilesTest {
                 SIXTEENTH,
                 SEVENTEENTH,
                 EIGHTEENTH,
-                NINETEENTH
+                NINETEENTH,
+                TWENTIETH
             })
     void includeAJournalThatOpens(String release) {
         shell.run("replay", release + "/journal.jsonl")

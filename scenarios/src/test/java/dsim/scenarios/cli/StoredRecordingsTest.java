@@ -127,6 +127,14 @@ class StoredRecordingsTest {
         assertEquals(-20 * 60, correction(round, "mit"), 1);
     }
 
+    /** The server was 40 s ahead. The first round has corrected the client, so the later rounds find no offset. */
+    @Test
+    void keepTheOffsetOfTheFirstRound() {
+        JsonNode report = report("0.19.0/recordings/live-cristian-every.rec");
+
+        assertEquals(40, report.findValue("offset").asDouble(), 0.1);
+    }
+
     /** Both runs were ended before the request that starts their election. */
     @ParameterizedTest
     @CsvSource({"live-run-too-short.rec, too short", "live-run-idle-starter.rec, --starter 2"})
