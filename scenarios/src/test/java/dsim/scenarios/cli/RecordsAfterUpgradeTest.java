@@ -48,7 +48,8 @@ class RecordsAfterUpgradeTest {
     void theCommandCanBeRepeated(Path record) throws IOException, BrokenRecordException {
         StoredRecord stored = copy(record);
 
-        assertSucceedsOrNamesACorrection(run(stored), stored);
+        int ofVerdict = "fail".equals(stored.fields().get("verdict")) ? ExitCode.FAILED : ExitCode.OK;
+        assertExitCodeOrACorrection(ofVerdict, run(stored), stored);
 
         assertEquals(stored.text(), Files.readString(directory.resolve("saved/run.json")));
         assertEquals(
@@ -63,7 +64,7 @@ class RecordsAfterUpgradeTest {
         Shell.Said said = Shell.in(directory).run("replay", "saved", "--run-programs", "--against", scenario(stored));
 
         if (stored.changes().orElseThrow().values().isEmpty()) {
-            assertSucceedsOrNamesACorrection(said, stored);
+            assertExitCodeOrACorrection(ExitCode.OK, said, stored);
         } else {
             assertEquals(ExitCode.FAILED, said.exitCode(), said.out());
         }
@@ -123,8 +124,8 @@ class RecordsAfterUpgradeTest {
         run(stored).assertSays(ExitCode.DIVERGED, "corrected since");
     }
 
-    private static void assertSucceedsOrNamesACorrection(Shell.Said said, StoredRecord stored) {
-        if (said.exitCode() != ExitCode.OK) {
+    private static void assertExitCodeOrACorrection(int expected, Shell.Said said, StoredRecord stored) {
+        if (said.exitCode() != expected) {
             said.assertSays(ExitCode.DIVERGED, stored.origin().build().release(), "corrected since");
         }
     }
