@@ -5,7 +5,7 @@ import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.seeds.Judgement;
+import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.workspace.Invocation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -8,8 +8,8 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.compile.Untested;
-import dsim.scenarios.hunt.Aim;
-import dsim.scenarios.hunt.Variations;
+import dsim.scenarios.hunt.AimedFaults;
+import dsim.scenarios.hunt.shrink.Variations;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.FailureStory;
@@ -18,8 +18,8 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
-import dsim.scenarios.seeds.Judgement;
-import dsim.scenarios.seeds.PlanAlone;
+import dsim.scenarios.run.seeds.Judgement;
+import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.trace.TraceSink;
 import java.io.FileNotFoundException;
@@ -38,7 +38,12 @@ import java.util.stream.Collectors;
  * @param varies whether its programs vary as in a hunt
  */
 record TestScenario(
-        Scenario scenario, String definition, ScenarioDraft draft, boolean varies, PlanAlone plan, Untested untested) {
+        Scenario scenario,
+        String definition,
+        ScenarioDraft draft,
+        boolean varies,
+        PlannedFaultsOnly plan,
+        Untested untested) {
 
     /**
      * Reads a scenario.
@@ -73,8 +78,8 @@ record TestScenario(
                 hasPrograms ? draft.text() : reading.definition().orElseThrow(),
                 draft,
                 varies && hasPrograms,
-                PlanAlone.of(reading),
-                PlanAlone.untestedIn(reading));
+                PlannedFaultsOnly.of(reading),
+                PlannedFaultsOnly.untestedIn(reading));
     }
 
     /** Judges a seed. The result is empty if the thread is interrupted. */
@@ -90,7 +95,7 @@ record TestScenario(
     /** This scenario without its random faults. */
     TestScenario planAlone() {
         ScenarioDraft alone = plan.in(draft);
-        return new TestScenario(plan.in(scenario), alone.text(), alone, varies, PlanAlone.NONE, untested);
+        return new TestScenario(plan.in(scenario), alone.text(), alone, varies, PlannedFaultsOnly.NONE, untested);
     }
 
     private static void stopIfInterrupted() {
@@ -105,7 +110,7 @@ record TestScenario(
 
     /** The scenario that a seed runs. The listeners may stop a run that is needed for that. */
     Scenario withSeed(Seed seed, TraceSink... listeners) {
-        return varies ? Aim.of(scenario.withSeed(seed), listeners) : scenario.withSeed(seed);
+        return varies ? AimedFaults.of(scenario.withSeed(seed), listeners) : scenario.withSeed(seed);
     }
 
     private static byte[] bytes(Class<?> test, String name, AlgorithmRegistry algorithms) throws IOException {

@@ -10,7 +10,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.seeds.Judgement;
+import dsim.scenarios.run.seeds.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

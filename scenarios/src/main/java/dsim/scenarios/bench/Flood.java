@@ -35,7 +35,7 @@ final class Flood implements Workload.Execution {
     private final Engine engine;
     private final int size;
     private final int[][] neighbours;
-    private final Steps.Counter delivered = new Steps.Counter();
+    private final SteppedExecution.Counter delivered = new SteppedExecution.Counter();
     private Runnable flood = () -> {};
 
     Flood(Engine engine, int size) {
@@ -94,10 +94,10 @@ final class Flood implements Workload.Execution {
         private final Context<Message, Wait> context;
         private final Address[] peers;
         private final int own;
-        private final Steps.Counter delivered;
+        private final SteppedExecution.Counter delivered;
         private int heard;
 
-        private Gossip(Context<Message, Wait> context, Address[] peers, int own, Steps.Counter delivered) {
+        private Gossip(Context<Message, Wait> context, Address[] peers, int own, SteppedExecution.Counter delivered) {
             this.context = context;
             this.peers = peers;
             this.own = own;
@@ -129,7 +129,7 @@ final class Flood implements Workload.Execution {
     }
 
     private Runnable baseline() {
-        Baseline world = new Baseline(MIN_NANOS, MEAN_NANOS, 0);
+        MinimalSimulator world = new MinimalSimulator(MIN_NANOS, MEAN_NANOS, 0);
         Peer[] all = new Peer[size];
         for (int i = 0; i < size; i++) {
             all[i] = new Peer(world, all, neighbours[i], delivered);
@@ -140,14 +140,14 @@ final class Flood implements Workload.Execution {
         return () -> world.runUntil(LONG_ENOUGH);
     }
 
-    private static final class Peer implements Baseline.Node {
-        private final Baseline world;
+    private static final class Peer implements MinimalSimulator.Node {
+        private final MinimalSimulator world;
         private final Peer[] all;
         private final int[] peers;
-        private final Steps.Counter delivered;
+        private final SteppedExecution.Counter delivered;
         private int heard;
 
-        private Peer(Baseline world, Peer[] all, int[] peers, Steps.Counter delivered) {
+        private Peer(MinimalSimulator world, Peer[] all, int[] peers, SteppedExecution.Counter delivered) {
             this.world = world;
             this.all = all;
             this.peers = peers;
@@ -155,7 +155,7 @@ final class Flood implements Workload.Execution {
         }
 
         @Override
-        public void onMessage(Baseline.Node from, Object message) {
+        public void onMessage(MinimalSimulator.Node from, Object message) {
             delivered.count++;
             hear((Message.Rumour) message);
         }
@@ -171,6 +171,6 @@ final class Flood implements Workload.Execution {
         }
 
         @Override
-        public void onTimer(Baseline.Timer timer) {}
+        public void onTimer(MinimalSimulator.Timer timer) {}
     }
 }

@@ -34,15 +34,15 @@ final class Phold {
     private Phold() {}
 
     static Workload.Execution start(Engine engine, int size) {
-        Steps.Counter delivered = new Steps.Counter();
-        return new Steps(
+        SteppedExecution.Counter delivered = new SteppedExecution.Counter();
+        return new SteppedExecution(
                 delivered,
                 engine == Engine.BASELINE ? baseline(size, delivered) : ours(engine, size, delivered),
                 STEPS * (MIN_NANOS + MEAN_NANOS) / (IN_FLIGHT * (long) size),
                 0);
     }
 
-    private static LongConsumer ours(Engine engine, int size, Steps.Counter delivered) {
+    private static LongConsumer ours(Engine engine, int size, SteppedExecution.Counter delivered) {
         Worlds.World world = Worlds.ofSize(size, MIN_NANOS, MEAN_NANOS, LOSS);
         return world.run(
                 engine,
@@ -54,10 +54,10 @@ final class Phold {
         private final Context<Message, Wait> context;
         private final Address[] all;
         private final int index;
-        private final Steps.Counter delivered;
+        private final SteppedExecution.Counter delivered;
         private final Rng chance;
 
-        private Job(Context<Message, Wait> context, Address[] all, Steps.Counter delivered) {
+        private Job(Context<Message, Wait> context, Address[] all, SteppedExecution.Counter delivered) {
             this.context = context;
             this.all = all;
             this.index = context.self().index();
@@ -90,8 +90,8 @@ final class Phold {
         }
     }
 
-    private static LongConsumer baseline(int size, Steps.Counter delivered) {
-        Baseline world = new Baseline(MIN_NANOS, MEAN_NANOS, LOSS);
+    private static LongConsumer baseline(int size, SteppedExecution.Counter delivered) {
+        MinimalSimulator world = new MinimalSimulator(MIN_NANOS, MEAN_NANOS, LOSS);
         Peer[] all = new Peer[size];
         StreamKey key = StreamKey.of(Seed.of(1), "node");
         for (int i = 0; i < size; i++) {
@@ -103,14 +103,14 @@ final class Phold {
         return world::runUntil;
     }
 
-    private static final class Peer implements Baseline.Node {
-        private final Baseline world;
+    private static final class Peer implements MinimalSimulator.Node {
+        private final MinimalSimulator world;
         private final Peer[] all;
         private final int index;
         private final Rng chance;
-        private final Steps.Counter delivered;
+        private final SteppedExecution.Counter delivered;
 
-        private Peer(Baseline world, Peer[] all, int index, Rng chance, Steps.Counter delivered) {
+        private Peer(MinimalSimulator world, Peer[] all, int index, Rng chance, SteppedExecution.Counter delivered) {
             this.world = world;
             this.all = all;
             this.index = index;
@@ -130,13 +130,13 @@ final class Phold {
         }
 
         @Override
-        public void onMessage(Baseline.Node from, Object message) {
+        public void onMessage(MinimalSimulator.Node from, Object message) {
             delivered.count++;
             send(((Message.Job) message).hops() + 1);
         }
 
         @Override
-        public void onTimer(Baseline.Timer timer) {
+        public void onTimer(MinimalSimulator.Timer timer) {
             send(0);
             world.setTimer(this, timer.value, RESEND_NANOS);
         }

@@ -43,8 +43,8 @@ final class Streams {
     }
 
     private static Workload.Execution start(Engine engine, int size, Encoding encoding) {
-        Steps.Counter delivered = new Steps.Counter();
-        return new Steps(
+        SteppedExecution.Counter delivered = new SteppedExecution.Counter();
+        return new SteppedExecution(
                 delivered,
                 engine == Engine.BASELINE
                         ? baseline(size, encoding, delivered)
@@ -59,7 +59,7 @@ final class Streams {
                 : new Message.Request(((Message.Answer) message).number() + 1, TEXT);
     }
 
-    private static LongConsumer ours(Engine engine, int size, Encoding encoding, Steps.Counter delivered) {
+    private static LongConsumer ours(Engine engine, int size, Encoding encoding, SteppedExecution.Counter delivered) {
         Worlds.World world = Worlds.ofSize(size + 1, MIN_NANOS, MEAN_NANOS, 0);
         world.plan().encoding(encoding);
         Address server = world.addresses()[size];
@@ -69,7 +69,7 @@ final class Streams {
                 (Context<Message, Wait> context) -> new Party(context, server, delivered));
     }
 
-    private record Party(Context<Message, Wait> context, Address server, Steps.Counter delivered)
+    private record Party(Context<Message, Wait> context, Address server, SteppedExecution.Counter delivered)
             implements Actor<Message, Wait> {
 
         @Override
@@ -86,9 +86,9 @@ final class Streams {
         }
     }
 
-    private static LongConsumer baseline(int size, Encoding encoding, Steps.Counter delivered) {
-        Baseline world = new Baseline(MIN_NANOS, MEAN_NANOS, 0);
-        Baseline.Node server = new ByHand(world, delivered);
+    private static LongConsumer baseline(int size, Encoding encoding, SteppedExecution.Counter delivered) {
+        MinimalSimulator world = new MinimalSimulator(MIN_NANOS, MEAN_NANOS, 0);
+        MinimalSimulator.Node server = new ByHand(world, delivered);
         for (int i = 0; i < size; i++) {
             Message first = new Message.Request(0, TEXT);
             world.send(
@@ -101,7 +101,7 @@ final class Streams {
      * A node of the baseline. It answers an object with an object, and a frame with a frame that a {@link ByteBuffer}
      * writes.
      */
-    private record ByHand(Baseline world, Steps.Counter delivered) implements Baseline.Node {
+    private record ByHand(MinimalSimulator world, SteppedExecution.Counter delivered) implements MinimalSimulator.Node {
 
         private static final byte REQUEST = 0;
         private static final byte ANSWER = 1;
@@ -129,7 +129,7 @@ final class Streams {
         }
 
         @Override
-        public void onMessage(Baseline.Node from, Object message) {
+        public void onMessage(MinimalSimulator.Node from, Object message) {
             delivered.count++;
             world.send(
                     this,
@@ -138,6 +138,6 @@ final class Streams {
         }
 
         @Override
-        public void onTimer(Baseline.Timer timer) {}
+        public void onTimer(MinimalSimulator.Timer timer) {}
     }
 }

@@ -36,15 +36,15 @@ final class Timers {
     private Timers() {}
 
     static Workload.Execution start(Engine engine, int size) {
-        Steps.Counter periods = new Steps.Counter();
-        return new Steps(
+        SteppedExecution.Counter periods = new SteppedExecution.Counter();
+        return new SteppedExecution(
                 periods,
                 engine == Engine.BASELINE ? baseline(size, periods) : ours(engine, size, periods),
                 STEPS * PERIOD.toNanos() / size,
                 STEADY.toNanos());
     }
 
-    private static LongConsumer ours(Engine engine, int size, Steps.Counter periods) {
+    private static LongConsumer ours(Engine engine, int size, SteppedExecution.Counter periods) {
         return Worlds.ofSize(size, 1, 1, 0)
                 .run(
                         engine,
@@ -54,10 +54,10 @@ final class Timers {
 
     private static final class Watch implements Actor<Message, Wait> {
         private final Context<Message, Wait> context;
-        private final Steps.Counter periods;
+        private final SteppedExecution.Counter periods;
         private final Rng chance;
 
-        private Watch(Context<Message, Wait> context, Steps.Counter periods) {
+        private Watch(Context<Message, Wait> context, SteppedExecution.Counter periods) {
             this.context = context;
             this.periods = periods;
             this.chance = context.random("left alone");
@@ -84,8 +84,8 @@ final class Timers {
         }
     }
 
-    private static LongConsumer baseline(int size, Steps.Counter periods) {
-        Baseline world = new Baseline(1, 1, 0);
+    private static LongConsumer baseline(int size, SteppedExecution.Counter periods) {
+        MinimalSimulator world = new MinimalSimulator(1, 1, 0);
         StreamKey key = StreamKey.of(Seed.of(1), "node");
         for (int i = 0; i < size; i++) {
             new Peer(world, new Rng(key.with(i)), periods).start();
@@ -93,13 +93,13 @@ final class Timers {
         return world::runUntil;
     }
 
-    private static final class Peer implements Baseline.Node {
-        private final Baseline world;
+    private static final class Peer implements MinimalSimulator.Node {
+        private final MinimalSimulator world;
         private final Rng chance;
-        private final Steps.Counter periods;
-        private Baseline.Timer timeout;
+        private final SteppedExecution.Counter periods;
+        private MinimalSimulator.Timer timeout;
 
-        private Peer(Baseline world, Rng chance, Steps.Counter periods) {
+        private Peer(MinimalSimulator world, Rng chance, SteppedExecution.Counter periods) {
             this.world = world;
             this.chance = chance;
             this.periods = periods;
@@ -111,10 +111,10 @@ final class Timers {
         }
 
         @Override
-        public void onMessage(Baseline.Node from, Object message) {}
+        public void onMessage(MinimalSimulator.Node from, Object message) {}
 
         @Override
-        public void onTimer(Baseline.Timer timer) {
+        public void onTimer(MinimalSimulator.Timer timer) {
             if (timer.value == Wait.PERIOD) {
                 periods.count++;
                 world.setTimer(this, Wait.PERIOD, PERIOD.toNanos());

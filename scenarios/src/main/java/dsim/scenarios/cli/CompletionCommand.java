@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.option.Subcommands;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 

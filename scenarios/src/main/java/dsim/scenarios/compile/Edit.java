@@ -1,5 +1,6 @@
 package dsim.scenarios.compile;
 
+import dsim.scenarios.compile.nodes.StartType;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.Source;

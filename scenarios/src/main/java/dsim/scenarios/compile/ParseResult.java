@@ -30,7 +30,7 @@ public record ParseResult(
         Optional<String> definition,
         Optional<ScenarioDraft> draft,
         ImmutableMap<String, SourceRange> sources,
-        SetAside setAside) {
+        RemovedChecks setAside) {
 
     static ParseResult broken(Diagnostics diagnostics) {
         return new ParseResult(
@@ -41,11 +41,11 @@ public record ParseResult(
                 Optional.empty(),
                 Optional.empty(),
                 ImmutableMap.of(),
-                SetAside.NONE);
+                RemovedChecks.NONE);
     }
 
     /** This result for a scenario from which further checks were removed before it was read. */
-    public ParseResult withSetAside(SetAside earlier) {
+    public ParseResult withSetAside(RemovedChecks earlier) {
         return new ParseResult(
                 scenario, problems, warnings, resolved, definition, draft, sources, earlier.and(setAside));
     }

@@ -2,6 +2,7 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
 import dsim.fault.FaultSchedule;
+import dsim.scenarios.compile.nodes.ProgramPaths;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;

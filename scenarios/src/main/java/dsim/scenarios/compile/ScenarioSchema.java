@@ -2,6 +2,7 @@ package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.compile.value.TargetType;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Json;

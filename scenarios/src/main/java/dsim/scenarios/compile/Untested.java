@@ -20,6 +20,11 @@ import dsim.document.Value;
 import dsim.document.WordList;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
+import dsim.scenarios.compile.expect.ExpectationText;
+import dsim.scenarios.compile.expect.Triggers;
+import dsim.scenarios.compile.expect.UnjudgedPrograms;
+import dsim.scenarios.compile.faults.Assumptions;
+import dsim.scenarios.compile.faults.StormDefaults;
 import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -45,18 +50,18 @@ import java.util.stream.IntStream;
  * @param programs the users' programs that a check cannot judge, by the name of the check
  */
 public record Untested(
-        SetAside setAside,
+        RemovedChecks setAside,
         ImmutableSet<String> deadlines,
         ImmutableSet<String> unplanned,
         ImmutableSetMultimap<String, FaultKind> faults,
         ImmutableSetMultimap<String, String> programs) {
 
-    public static final Untested NOTHING = of(SetAside.NONE);
+    public static final Untested NOTHING = of(RemovedChecks.NONE);
 
     private static final int NAMED_MAX = 2;
 
     /** For a command that draws no random faults. */
-    public static Untested of(SetAside setAside) {
+    public static Untested of(RemovedChecks setAside) {
         return new Untested(
                 setAside, ImmutableSet.of(), ImmutableSet.of(), ImmutableSetMultimap.of(), ImmutableSetMultimap.of());
     }

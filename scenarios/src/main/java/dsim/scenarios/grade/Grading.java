@@ -10,10 +10,9 @@ import dsim.actor.Address;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ScenarioDraft;
-import dsim.scenarios.hunt.Aim;
+import dsim.scenarios.hunt.AimedFaults;
 import dsim.scenarios.hunt.Evidence;
-import dsim.scenarios.hunt.Minimizer;
-import dsim.scenarios.judge.Ending;
+import dsim.scenarios.hunt.shrink.ListMinimizer;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
@@ -22,10 +21,11 @@ import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
-import dsim.scenarios.seeds.Journal;
-import dsim.scenarios.seeds.Judgement;
-import dsim.scenarios.seeds.PlanAlone;
-import dsim.scenarios.seeds.RunSummary;
+import dsim.scenarios.run.judge.Ending;
+import dsim.scenarios.run.seeds.Judgement;
+import dsim.scenarios.run.seeds.PlannedFaultsOnly;
+import dsim.scenarios.run.seeds.RunSummary;
+import dsim.scenarios.storage.Journal;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceSink;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class Grading {
     /**
      * The seeds and the limit, which are the same for all students.
      *
-     * @param isAimed whether random faults {@linkplain Aim aim} at messages
+     * @param isAimed whether random faults {@linkplain AimedFaults aim} at messages
      * @param runLimit the processor time for one run
      */
     public record Plan(ImmutableList<Seed> seeds, boolean isAimed, Duration runLimit) {}
@@ -207,7 +207,7 @@ public final class Grading {
     /** The fewest variations with which the mark of a single seed still shows something. */
     private ImmutableList<Variation> needed(Mark mark, int run, Predicate<Mark> shows) {
         List<Seed> seed = plan.seeds().subList(run, run + 1);
-        return Minimizer.minimal(
+        return ListMinimizer.minimal(
                 mark.variations().asList(),
                 left -> shows.test(hunt(mark.submission(), ImmutableSet.copyOf(left), seed)));
     }
@@ -252,7 +252,7 @@ public final class Grading {
 
     /** The scenario with its seed as it is run. */
     public Scenario aimed(Scenario scenario) {
-        return plan.isAimed() ? Aim.of(scenario, events, new TimeLimit(plan.runLimit())) : scenario;
+        return plan.isAimed() ? AimedFaults.of(scenario, events, new TimeLimit(plan.runLimit())) : scenario;
     }
 
     private GradedRun run(Scenario scenario, Submission submission) {
@@ -270,7 +270,7 @@ public final class Grading {
         Judgement judgement = Judgement.ofEachCheck(
                         scenario,
                         drawn,
-                        isEndless ? PlanAlone.NONE : submission.plan(),
+                        isEndless ? PlannedFaultsOnly.NONE : submission.plan(),
                         alone -> evaluate(alone, planned, ofPlan))
                 .orElseThrow(() -> new RunStoppedException("interrupted"));
         Incidents incidents = judgement.worsePlan().isPresent() ? ofPlan : ofDrawn;

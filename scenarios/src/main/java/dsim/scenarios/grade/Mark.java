@@ -12,7 +12,7 @@ import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.seeds.Outcomes;
+import dsim.scenarios.run.seeds.Outcomes;
 import dsim.sim.socket.ProgramException;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import com.google.common.collect.Maps;
 import dsim.document.Status;
 import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.program.Duty;
-import dsim.scenarios.seeds.RunSummary;
+import dsim.scenarios.run.seeds.RunSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

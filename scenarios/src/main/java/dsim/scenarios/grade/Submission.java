@@ -6,18 +6,18 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import dsim.document.Status;
-import dsim.scenarios.compile.ExpectationText;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.Untested;
-import dsim.scenarios.hunt.Variations;
+import dsim.scenarios.compile.expect.ExpectationText;
+import dsim.scenarios.hunt.shrink.Variations;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.Variation;
+import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.schema.ValueTypes;
-import dsim.scenarios.seeds.PlanAlone;
 import dsim.scenarios.yaml.Tree;
 import dsim.sim.socket.ProgramException;
 import java.math.BigDecimal;
@@ -46,7 +46,7 @@ public record Submission(
         ImmutableMap<Integer, String> checkers,
         ImmutableMap<String, String> cells,
         Optional<Lack> lack,
-        PlanAlone plan,
+        PlannedFaultsOnly plan,
         Untested untested) {
 
     /**
@@ -81,8 +81,8 @@ public record Submission(
                 checkers(scenario),
                 cells,
                 lack,
-                PlanAlone.of(reading),
-                PlanAlone.untestedIn(reading));
+                PlannedFaultsOnly.of(reading),
+                PlannedFaultsOnly.untestedIn(reading));
     }
 
     /** A student of the class list who has the same scenario as this one, but no folder. */

@@ -10,7 +10,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.StepListener;
-import dsim.scenarios.program.watch.ProgramAlgorithm;
+import dsim.scenarios.program.check.ProgramAlgorithm;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;

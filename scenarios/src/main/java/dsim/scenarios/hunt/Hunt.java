@@ -7,9 +7,9 @@ import com.google.common.collect.Sets;
 import dsim.check.ClientRequest;
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.seeds.Outcomes;
-import dsim.scenarios.seeds.PlanAlone;
-import dsim.scenarios.seeds.RunSummary;
+import dsim.scenarios.run.seeds.Outcomes;
+import dsim.scenarios.run.seeds.PlannedFaultsOnly;
+import dsim.scenarios.run.seeds.RunSummary;
 import java.util.Optional;
 
 /**
@@ -20,12 +20,12 @@ import java.util.Optional;
  * @param firstSeed the first one
  * @param seeds how many at most
  * @param isSearch whether to stop at the first seed that fails; otherwise the failure rate is measured
- * @param isAimed whether random faults {@linkplain Aim aim} at messages; only for programs
+ * @param isAimed whether random faults {@linkplain AimedFaults aim} at messages; only for programs
  */
 public record Hunt(
         Scenario scenario,
         String definition,
-        PlanAlone plan,
+        PlannedFaultsOnly plan,
         Seed firstSeed,
         long seeds,
         boolean isSearch,

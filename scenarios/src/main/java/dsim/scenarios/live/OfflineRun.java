@@ -3,6 +3,7 @@ package dsim.scenarios.live;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.MessageFile;
+import dsim.scenarios.live.judge.UntestedChecks;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.FinishedRun;

@@ -9,6 +9,8 @@ import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.live.control.Contacts;
 import dsim.live.control.HostControl;
+import dsim.scenarios.live.judge.ReachedPeers;
+import dsim.scenarios.live.plan.ThisMachine;
 import dsim.scenarios.model.Group;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -68,9 +70,9 @@ public final class PeerWatch implements TraceSink {
     private void lookAt(long nanos, ObjLongConsumer<String> output) {
         host.at(nanos, () -> {
             long now = host.nanos();
-            Optional<Reach> reach = reach(now);
+            Optional<ReachedPeers> reach = reach(now);
             boolean hadLasted = hasLasted();
-            troubledLooks = reach.filter(Reach::isTroubled).isPresent() ? troubledLooks + 1 : 0;
+            troubledLooks = reach.filter(ReachedPeers::isTroubled).isPresent() ? troubledLooks + 1 : 0;
             List<String> sentences = sentences(hadLasted || hasLasted() ? reach : Optional.empty());
             sentences.stream().filter(each -> !printed.contains(each)).forEach(each -> output.accept(each, now));
             printed = sentences;
@@ -93,7 +95,7 @@ public final class PeerWatch implements TraceSink {
         }
     }
 
-    private ImmutableList<String> sentences(Optional<Reach> reach) {
+    private ImmutableList<String> sentences(Optional<ReachedPeers> reach) {
         return ImmutableList.<String>builder()
                 .addAll(reach.map(it ->
                                 it.sentences(hasLasted() || observer.failure().isPresent()))
@@ -103,11 +105,11 @@ public final class PeerWatch implements TraceSink {
     }
 
     /** The state at a time since the run began; empty if the command runs no peer. */
-    public Optional<Reach> reach(long now) {
+    public Optional<ReachedPeers> reach(long now) {
         return observer.peers().map(peers -> reach(peers, now));
     }
 
-    private Reach reach(AdvisingObserver.Peers peers, long now) {
+    private ReachedPeers reach(AdvisingObserver.Peers peers, long now) {
         peers.known().stream()
                 .filter(peer -> !isOwn(peer))
                 .limit(PEERS_MAX - known.size())
@@ -138,7 +140,7 @@ public final class PeerWatch implements TraceSink {
                 || (peers.connectWithin().isEmpty()
                         && known.stream().map(Address::toString).anyMatch(heard::contains));
         boolean arePeersLocal = known.stream().allMatch(ThisMachine::has);
-        return new Reach(
+        return new ReachedPeers(
                 known.size(),
                 reached,
                 failures.build(),

@@ -2,6 +2,7 @@ package dsim.scenarios.live;
 
 import dsim.actor.Address;
 import dsim.live.EndpointException;
+import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.trace.TraceEvent;

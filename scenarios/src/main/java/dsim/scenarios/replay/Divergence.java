@@ -8,10 +8,10 @@ import dsim.document.Facts;
 import dsim.document.Section;
 import dsim.document.Table;
 import dsim.scenarios.hunt.Repetition;
-import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.stored.Origin;
-import dsim.scenarios.stored.Results;
+import dsim.scenarios.storage.Origin;
+import dsim.scenarios.storage.Results;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record Divergence(
             + " hash, a path or another fact of the real machine that a program uses, native code that draws random numbers, or a defect of dsim.";
 
     /** The recorded run, if the replay differs from it. */
-    public static Optional<Divergence> of(LiveReplayRun replay) {
+    public static Optional<Divergence> of(ReplayedRecording replay) {
         return replay.isIdentical()
                 ? Optional.empty()
                 : Optional.of(new Divergence(

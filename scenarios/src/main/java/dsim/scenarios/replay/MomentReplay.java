@@ -11,10 +11,7 @@ import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Value;
-import dsim.scenarios.diagram.Moment;
-import dsim.scenarios.diagram.MomentReport;
-import dsim.scenarios.diagram.Opening;
-import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
@@ -23,7 +20,10 @@ import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.schema.Quantity;
-import dsim.scenarios.stored.Results;
+import dsim.scenarios.show.diagram.Moment;
+import dsim.scenarios.show.diagram.MomentReport;
+import dsim.scenarios.show.diagram.Opening;
+import dsim.scenarios.storage.Results;
 import dsim.scenarios.workspace.UsageException;
 import dsim.trace.TraceSink;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class MomentReplay {
     /** Replays a recording. Its hash is at its end, so all of it is replayed. */
     public Optional<Verified> replay(RecordingFile file, List<TraceSink> listeners)
             throws BrokenRecordException, IOException {
-        LiveReplayRun replay =
+        ReplayedRecording replay =
                 file.replay(Stream.concat(Stream.of(moment), listeners.stream()).toArray(TraceSink[]::new));
         requireBefore(replay.result().run().virtualNanos());
         String sentence = "The replay is identical: all " + Numbers.counted(replay.steps(), "step") + " of the "
@@ -102,7 +102,7 @@ public final class MomentReplay {
                         () -> ImmutableMap.of("untilNanos", nanos, "failed", Lists.transform(failed, Verdict::name)))
                 .asSection());
         sections.addAll(state.sections());
-        failed.forEach(check -> sections.add(Answer.of(FailureLook.sentence(check))));
+        failed.forEach(check -> sections.add(Answer.of(FailureAdvice.sentence(check))));
         sections.add(Answer.of(
                 failed.isEmpty() && !result.scenario().claims().isEmpty() ? "No check has failed so far." : "",
                 verified.sentence()));

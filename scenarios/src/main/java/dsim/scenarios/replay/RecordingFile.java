@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.LiveModel;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
-import dsim.scenarios.live.LiveReplayRun;
-import dsim.scenarios.live.ObserverClock;
-import dsim.scenarios.live.RecordedScenario;
-import dsim.scenarios.live.Recording;
+import dsim.scenarios.live.recording.ObserverClock;
+import dsim.scenarios.live.recording.RecordedScenario;
+import dsim.scenarios.live.recording.Recording;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunResult;
@@ -37,7 +37,8 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
     public static RecordingFile open(Workspace workspace, Path path) throws BrokenRecordException, IOException {
         try (Reader text = reader(path)) {
             Recording header = Recording.read(text, workspace.build());
-            return new RecordingFile(workspace, path, header, LiveReplayRun.scenario(header, workspace.algorithms()));
+            return new RecordingFile(
+                    workspace, path, header, ReplayedRecording.scenario(header, workspace.algorithms()));
         }
     }
 
@@ -47,14 +48,14 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
     }
 
     /** Replays all steps, without the observer of the live command. */
-    public LiveReplayRun replay(TraceSink... listeners) throws BrokenRecordException, IOException {
+    public ReplayedRecording replay(TraceSink... listeners) throws BrokenRecordException, IOException {
         return replay(new ObserverClock(() -> 0), () -> false, listeners);
     }
 
-    LiveReplayRun replay(ObserverClock clock, BooleanSupplier isEnough, TraceSink... listeners)
+    ReplayedRecording replay(ObserverClock clock, BooleanSupplier isEnough, TraceSink... listeners)
             throws BrokenRecordException, IOException {
         try (Reader text = reader(path)) {
-            return LiveReplayRun.of(text, workspace.algorithms(), workspace.build(), clock, isEnough, listeners);
+            return ReplayedRecording.of(text, workspace.algorithms(), workspace.build(), clock, isEnough, listeners);
         }
     }
 
@@ -68,7 +69,7 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
         RecordedScenario model = new RecordedScenario(
                 header, scenario, mode.isPresent() ? Optional.of(mode.get().model()) : Optional.empty());
         try {
-            LiveReplayRun replay = replay(new ObserverClock(() -> 0), model::isFull, model);
+            ReplayedRecording replay = replay(new ObserverClock(() -> 0), model::isFull, model);
             if (!replay.isIdentical()) {
                 throw new BrokenRecordException("its replay differs: see 'replay " + path + "'");
             }

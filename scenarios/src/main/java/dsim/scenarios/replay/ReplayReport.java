@@ -12,10 +12,10 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.live.Step;
-import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.run.Replay;
 import dsim.scenarios.run.RunReport;
-import dsim.scenarios.stored.Results;
+import dsim.scenarios.storage.Results;
 import dsim.trace.Digest;
 import java.util.List;
 import java.util.MissingResourceException;
@@ -122,7 +122,7 @@ public final class ReplayReport {
     }
 
     /** The report for a live run. */
-    public static Document of(LiveReplayRun replay, Divergence divergence) {
+    public static Document of(ReplayedRecording replay, Divergence divergence) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         sections.add(Facts.topLevel(
                 Facts.fact(
@@ -151,7 +151,7 @@ public final class ReplayReport {
                 divergence);
     }
 
-    private static Table effects(LiveReplayRun replay) {
+    private static Table effects(ReplayedRecording replay) {
         return Table.of(
                         "effects",
                         "Effects of all steps",
@@ -164,7 +164,7 @@ public final class ReplayReport {
                 .build();
     }
 
-    private static ImmutableList<Section> step(LiveReplayRun.Difference difference) {
+    private static ImmutableList<Section> step(ReplayedRecording.Difference difference) {
         Step recorded = difference.recorded();
         return ImmutableList.of(
                 Facts.topLevel(Facts.fact(

@@ -9,7 +9,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Consent;
 import dsim.scenarios.schema.ConfigSchema;
-import dsim.scenarios.stored.Correction;
+import dsim.scenarios.storage.Correction;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.TreeDifference;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dsim.scenarios.request;
 
-import dsim.scenarios.live.LiveReplayRun;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
 import dsim.scenarios.replay.RecordingFile;
@@ -62,7 +62,7 @@ public final class RecordingSource extends SavedSource {
     @Override
     public Execution execute(TraceSink... sinks) {
         return usable(() -> {
-            LiveReplayRun replay = file.get().replay(sinks);
+            ReplayedRecording replay = file.get().replay(sinks);
             if (replay.isModified()) {
                 throw new BrokenRecordException("the record was modified, and the run differs from it");
             }

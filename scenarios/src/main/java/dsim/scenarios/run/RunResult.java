@@ -8,9 +8,9 @@ import dsim.check.Verdict;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
-import dsim.scenarios.judge.Ending;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.judge.Ending;
 import dsim.trace.Digest;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dsim.scenarios.run;
 
 import com.google.common.collect.Comparators;
-import dsim.scenarios.judge.Ending;
-import dsim.scenarios.judge.Goals;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.judge.Ending;
+import dsim.scenarios.run.judge.Goals;
 import dsim.sim.ActorFailedException;
 import dsim.sim.LimitReachedException;
 import dsim.sim.Simulation;

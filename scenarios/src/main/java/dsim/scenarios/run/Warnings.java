@@ -7,7 +7,7 @@ import dsim.check.Verdict;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.MetricPart;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.program.watch.ProgramOverlay;
+import dsim.scenarios.program.check.ProgramOverlay;
 import java.util.List;
 
 /** Finds limitations of a result, such as checks that were never evaluated. */

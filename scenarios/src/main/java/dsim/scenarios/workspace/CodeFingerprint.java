@@ -7,7 +7,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dsim.random.Seed;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.stored.Build;
+import dsim.scenarios.storage.Build;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;

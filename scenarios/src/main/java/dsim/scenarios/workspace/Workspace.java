@@ -3,7 +3,7 @@ package dsim.scenarios.workspace;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.stored.Build;
+import dsim.scenarios.storage.Build;
 import dsim.scenarios.yaml.Diagnostic;
 import java.nio.file.Path;
 import java.util.List;

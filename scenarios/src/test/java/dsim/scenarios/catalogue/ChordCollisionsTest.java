@@ -16,7 +16,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.stored.migration.DefinitionMigration;
+import dsim.scenarios.storage.migration.DefinitionMigration;
 import dsim.scenarios.testkit.Shell;
 import dsim.testkit.SeededTest;
 import java.nio.file.Path;

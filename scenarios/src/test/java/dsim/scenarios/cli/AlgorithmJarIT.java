@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.Hashing;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.newproject.FirstAlgorithm;
 import dsim.scenarios.testkit.Addresses;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;

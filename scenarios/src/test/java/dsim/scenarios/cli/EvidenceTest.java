@@ -7,7 +7,7 @@ import com.google.common.base.Splitter;
 import dsim.algorithm.Algorithm;
 import dsim.algorithm.CheckDefinition;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.program.watch.ProgramAlgorithm;
+import dsim.scenarios.program.check.ProgramAlgorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Ticker;
+import dsim.scenarios.cli.option.Subcommands;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.option.Subcommands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;

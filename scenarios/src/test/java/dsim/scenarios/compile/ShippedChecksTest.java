@@ -43,8 +43,8 @@ class ShippedChecksTest {
     void marksOnlyNumbersAndKeepsAnUnmarkedCheck(String name) {
         List<Tree> checks = read(name).draft().orElseThrow().list("expect");
 
-        assertFalse(checks.stream().allMatch(SetAside::isMarked));
-        for (Tree check : Iterables.filter(checks, SetAside::isMarked)) {
+        assertFalse(checks.stream().allMatch(RemovedChecks::isMarked));
+        for (Tree check : Iterables.filter(checks, RemovedChecks::isMarked)) {
             assertTrue(
                     Stream.of("within", "metric")
                             .anyMatch(key -> ((Tree.Mapping) check).value(key).isPresent()),

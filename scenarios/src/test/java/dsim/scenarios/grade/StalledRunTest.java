@@ -11,12 +11,12 @@ import com.google.common.collect.ImmutableSet;
 import dsim.random.Seed;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
-import dsim.scenarios.hunt.Shrinker;
+import dsim.scenarios.hunt.shrink.ScenarioShrinker;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.seeds.Journal;
-import dsim.scenarios.stored.Build;
+import dsim.scenarios.storage.Build;
+import dsim.scenarios.storage.Journal;
 import dsim.trace.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,9 +74,10 @@ class StalledRunTest {
 
     @Test
     void endsTheShrinking() {
-        Shrinker.Failing first =
-                Shrinker.explicit(scenario("finally: two-leaders").draft().orElseThrow(), Seed.of(1), "hunt");
+        ScenarioShrinker.Failing first = ScenarioShrinker.explicit(
+                scenario("finally: two-leaders").draft().orElseThrow(), Seed.of(1), "hunt");
 
-        assertThrows(StalledException.class, () -> Shrinker.shrink(first, this::stallOnce, () -> false, size -> {}));
+        assertThrows(
+                StalledException.class, () -> ScenarioShrinker.shrink(first, this::stallOnce, () -> false, size -> {}));
     }
 }

@@ -7,6 +7,9 @@ import dsim.document.Answer;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.random.Seed;
+import dsim.scenarios.hunt.shrink.FailureReport;
+import dsim.scenarios.hunt.shrink.ScenarioShrinker;
+import dsim.scenarios.hunt.shrink.Variations;
 import dsim.scenarios.program.ProgramLab;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.ScenarioRun;
@@ -35,8 +38,8 @@ class RelevantVariationsIT {
         ProgramLab lab = new ProgramLab(directory)
                 .with("p.py", "from socket import *\n" + line + "\nimport time; time.sleep(1); 1 / 0");
         String groups = nodes == 1 ? "a: {python: p.py}" : "a: {python: p.py}, b: {python: p.py}";
-        Shrinker.Failing failing =
-                Shrinker.explicit(Variations.drawn(lab.read("nodes: {" + groups + "}")), Seed.of(1), "hunt");
+        ScenarioShrinker.Failing failing =
+                ScenarioShrinker.explicit(Variations.drawn(lab.read("nodes: {" + groups + "}")), Seed.of(1), "hunt");
         RelevantVariations relevant = new RelevantVariations();
         ScenarioRun.evaluate(failing.result().scenario(), relevant);
 

@@ -11,10 +11,16 @@ import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.live.LiveSummary;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.live.judge.LiveResult;
+import dsim.scenarios.live.plan.LivePlan;
+import dsim.scenarios.live.plan.UnsupportedFaults;
+import dsim.scenarios.live.recording.ObserverClock;
+import dsim.scenarios.live.recording.Recorder;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
-import dsim.scenarios.stored.Build;
+import dsim.scenarios.storage.Build;
 import dsim.scenarios.workspace.BuildVersion;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -54,7 +60,7 @@ class AsPlannedIT {
         }
         assertEquals(LiveSummary.Reason.STOPPED, result.end().reason());
         try (Reader text = Files.newBufferedReader(file)) {
-            LiveReplayRun replay = LiveReplayRun.of(
+            ReplayedRecording replay = ReplayedRecording.of(
                     text,
                     LiveRuns.REGISTRY,
                     new Build(BuildVersion.number(), "test"),

@@ -15,6 +15,7 @@ import dsim.codec.Transport;
 import dsim.live.EndpointException;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Shell;

@@ -9,6 +9,7 @@ import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
 import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.live.judge.LiveResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;

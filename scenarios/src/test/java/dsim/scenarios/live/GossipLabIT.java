@@ -12,6 +12,7 @@ import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.lab.LabObservation.GossipReceived;
 import dsim.algorithms.gossip.wire.LabMessage;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.trace.TraceEvent;
 import java.io.BufferedReader;

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.live.EndpointException;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;

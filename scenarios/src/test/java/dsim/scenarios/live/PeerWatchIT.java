@@ -10,6 +10,8 @@ import dsim.actor.DisconnectReason;
 import dsim.algorithm.advice.AdvisingObserver;
 import dsim.live.EndpointException;
 import dsim.live.LiveSummary;
+import dsim.scenarios.live.judge.LiveResult;
+import dsim.scenarios.live.judge.ReachedPeers;
 import dsim.scenarios.model.Group;
 import dsim.trace.TraceEvent;
 import java.net.InetAddress;
@@ -46,7 +48,7 @@ class PeerWatchIT {
             """.formatted(port));
     }
 
-    private static Reach runUntil(LiveRun run, int port, Predicate<Reach> isSettled) {
+    private static ReachedPeers runUntil(LiveRun run, int port, Predicate<ReachedPeers> isSettled) {
         PeerWatch watch = new PeerWatch(new Knowing(Address.of("127.0.0.1", port)), run.control(), run.addresses());
         stopWhen(isSettled, run, watch, 0);
         LiveResult result = run.listener(watch).carryOut(LiveRuns.PATIENCE);
@@ -58,13 +60,13 @@ class PeerWatchIT {
     void countsAPeerThatRefuses() throws Exception {
         try (Socket closed = new Socket()) {
             closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            Reach reach = runUntil(
+            ReachedPeers reach = runUntil(
                     open(closed.getLocalPort()),
                     closed.getLocalPort(),
                     now -> !now.failures().isEmpty());
 
             assertEquals(
-                    new Reach(
+                    new ReachedPeers(
                             1,
                             0,
                             ImmutableMultiset.of(DisconnectReason.REFUSED),
@@ -81,10 +83,10 @@ class PeerWatchIT {
     @Test
     void noticesAPeerThatNeverConnectsBack() throws Exception {
         try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Reach reach = runUntil(open(peer.getLocalPort()), peer.getLocalPort(), now -> now.reached() > 0);
+            ReachedPeers reach = runUntil(open(peer.getLocalPort()), peer.getLocalPort(), now -> now.reached() > 0);
 
             assertEquals(
-                    new Reach(
+                    new ReachedPeers(
                             1, 1, ImmutableMultiset.of(), ImmutableMultiset.of(), 0, false, true, true, reach.listen()),
                     reach);
             assertEquals(2, reach.sentences(true).size(), "the counts and the advice");
@@ -105,7 +107,7 @@ class PeerWatchIT {
                     new Knowing(Address.of("127.0.0.1", peer.getLocalPort())), run.control(), run.addresses());
             stopWhen(now -> now.reached() > 0 && now.wasReached(), run, watch, 0);
             LiveResult result = run.listener(watch).carryOut(LiveRuns.PATIENCE);
-            Reach reach = watch.reach(result.run().virtualNanos()).orElseThrow();
+            ReachedPeers reach = watch.reach(result.run().virtualNanos()).orElseThrow();
 
             assertFalse(reach.isTroubled());
 
@@ -113,7 +115,7 @@ class PeerWatchIT {
         }
     }
 
-    private static void stopWhen(Predicate<Reach> isSettled, LiveRun run, PeerWatch watch, long nanos) {
+    private static void stopWhen(Predicate<ReachedPeers> isSettled, LiveRun run, PeerWatch watch, long nanos) {
         run.control().at(nanos, () -> {
             if (watch.reach(nanos).filter(isSettled).isPresent()) {
                 run.stop();

@@ -11,6 +11,7 @@ import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.algorithms.election.protocol.OppositeOrders;
 import dsim.algorithms.ring.RingMessage;
 import dsim.random.Rng;
+import dsim.scenarios.live.plan.PlannedNode;
 import dsim.scenarios.model.Group;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dsim.scenarios.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.node.Behaviour;
-import dsim.scenarios.compile.ProgramFormat;
+import dsim.scenarios.compile.nodes.ProgramFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dsim.scenarios.replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.scenarios.live.LiveReplayRun;
-import dsim.scenarios.live.ObserverClock;
+import dsim.scenarios.live.recording.ObserverClock;
+import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class RecordingFileTest {
         RecordingFile file = RecordingFile.open(Shell.in(Path.of("")).console(), MARKET);
         AtomicLong now = new AtomicLong();
 
-        LiveReplayRun cut = file.replay(
+        ReplayedRecording cut = file.replay(
                 new ObserverClock(() -> 0), () -> now.get() > 1_900_000_000, event -> now.set(event.timeNanos()));
 
         assertTrue(cut.isIdentical());

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Status;
-import dsim.scenarios.judge.Claim;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.judge.Claim;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

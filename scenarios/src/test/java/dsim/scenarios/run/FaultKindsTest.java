@@ -12,7 +12,7 @@ import dsim.fault.Fault;
 import dsim.fault.FaultKind;
 import dsim.fault.FaultReport;
 import dsim.fault.Target;
-import dsim.scenarios.compile.Assumptions;
+import dsim.scenarios.compile.faults.Assumptions;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.trail.Trail;
+import dsim.scenarios.run.trail.Trail;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;

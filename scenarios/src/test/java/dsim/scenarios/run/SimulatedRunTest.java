@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.document.Status;
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.judge.Ending;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.trail.TrailRecorder;
+import dsim.scenarios.run.judge.Ending;
+import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.gossip.history.GossipCourse;
-import dsim.algorithms.gossip.history.GossipCourse.Departure;
+import dsim.algorithms.gossip.history.GossipConditions;
+import dsim.algorithms.gossip.history.GossipConditions.Departure;
 import dsim.algorithms.gossip.protocol.Attachment;
 import dsim.algorithms.gossip.protocol.Attachment.Rule;
 import dsim.algorithms.gossip.protocol.Dissemination;
@@ -46,7 +46,7 @@ public record GossipTheory(
     private static final int ITERATIONS = 10_000;
 
     public static Supplier<ImmutableList<String>> of(Deployment<PeerConfig> run, SharedAggregates shared) {
-        GossipCourse course = shared.of(new Aggregate<>(() -> new GossipCourse(run.nodes())));
+        GossipConditions course = shared.of(new Aggregate<>(() -> new GossipConditions(run.nodes())));
         return () -> of(run, course.departures());
     }
 

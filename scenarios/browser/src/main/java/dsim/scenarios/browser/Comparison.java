@@ -4,7 +4,7 @@ import dsim.algorithm.MetricDefinition;
 import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.document.Value;
-import dsim.scenarios.compare.Span;
+import dsim.scenarios.measure.compare.Span;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.trace.TraceSink;

@@ -13,12 +13,12 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
-import dsim.scenarios.diagram.DrawnRun;
 import dsim.scenarios.model.Group;
-import dsim.scenarios.playground.LivePage;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.show.diagram.DrawnRun;
+import dsim.scenarios.show.playground.PlaygroundPage;
 import dsim.scenarios.yaml.Tree;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -120,8 +120,9 @@ class BrowserIT {
     static void runsOnTheJvm() {
         AlgorithmRegistry registry = AlgorithmRegistry.ofClassPath();
         assumeTrue(
-                LivePage.largest(registry).isPresent() || System.getProperty("basedir") != null, "no build by Maven");
-        LivePage playground = LivePage.largest(registry)
+                PlaygroundPage.largest(registry).isPresent() || System.getProperty("basedir") != null,
+                "no build by Maven");
+        PlaygroundPage playground = PlaygroundPage.largest(registry)
                 .orElseThrow(() -> new AssertionError("no simulator for browsers: the output of the build says why"));
         ScenarioReader reader = new ScenarioReader(registry);
         Map<String, String> texts = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.run.RunStoppedException;
-import dsim.scenarios.trail.TrailRecorder;
+import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.concurrent.CountDownLatch;

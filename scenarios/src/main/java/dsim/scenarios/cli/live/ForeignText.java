@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import dsim.actor.ByteString;
 import dsim.algorithms.pickle.PythonText;
 import dsim.live.control.Conversation;
-import dsim.scenarios.live.UnreadMessages;
+import dsim.scenarios.live.judge.UnreadMessages;
 import dsim.scenarios.program.process.PickledMessage;
 import java.util.HexFormat;
 

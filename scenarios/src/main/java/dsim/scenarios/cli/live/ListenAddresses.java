@@ -8,7 +8,7 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Endpoint;
-import dsim.scenarios.live.LivePlan;
+import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.workspace.UsageException;

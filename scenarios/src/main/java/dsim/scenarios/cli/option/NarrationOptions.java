@@ -5,10 +5,10 @@ import dsim.document.Document;
 import dsim.document.SpaceTime;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Narration;
-import dsim.scenarios.diagram.Opening;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.replay.FailureLook;
+import dsim.scenarios.replay.FailureAdvice;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.show.diagram.Opening;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -70,6 +70,6 @@ public final class NarrationOptions {
      * The report below the narration. The story of a node is the short answer itself, so only the verdict follows it.
      */
     public Document below(Console console, Document report, RunResult result) {
-        return !nodes.isEmpty() && console.screen().isBrief() ? FailureLook.verdictOf(report, result) : report;
+        return !nodes.isEmpty() && console.screen().isBrief() ? FailureAdvice.verdictOf(report, result) : report;
     }
 }

@@ -6,11 +6,11 @@ import dsim.algorithms.lab.Lab;
 import dsim.document.Command;
 import dsim.document.Status;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.hunt.Investigation;
 import dsim.scenarios.hunt.Suspect;
+import dsim.scenarios.hunt.cause.Investigation;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.replay.Consent;
-import dsim.scenarios.replay.FailureLook;
+import dsim.scenarios.replay.FailureAdvice;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.RunSource;
 import dsim.scenarios.run.EventLimit;
@@ -38,7 +38,7 @@ record NextCommands(Console console, RunArguments arguments) {
         commands.add(console.call().with(nextInLab(result).orElse(replay)));
         Suspect.of(result).ifPresent(node -> commands.add(console.call().with(arguments.again("--debug", node))));
         if (Investigation.needsHunt(run)) {
-            record.ifPresent(directory -> commands.add(FailureLook.hunt(console, directory, result)));
+            record.ifPresent(directory -> commands.add(FailureAdvice.hunt(console, directory, result)));
         }
         return commands;
     }

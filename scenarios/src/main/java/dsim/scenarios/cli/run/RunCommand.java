@@ -4,13 +4,13 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.LogFormat;
 import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.DebugOption;
-import dsim.scenarios.cli.option.LiveReport;
 import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.OptionValues;
+import dsim.scenarios.cli.option.PlaygroundOption;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.record.ProgramConsent;
-import dsim.scenarios.cli.record.RunWatchers;
+import dsim.scenarios.cli.replay.ProgramConsent;
+import dsim.scenarios.cli.replay.RunWatchers;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
@@ -73,7 +73,7 @@ public final class RunCommand implements Callable<Integer> {
     private ReportOptions files = new ReportOptions();
 
     @Mixin
-    private LiveReport live = new LiveReport();
+    private PlaygroundOption live = new PlaygroundOption();
 
     @Mixin
     private DebugOption debug = new DebugOption();

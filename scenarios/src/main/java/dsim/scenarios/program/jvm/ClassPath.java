@@ -41,11 +41,11 @@ final class ClassPath {
 
     private final JavaCommand command;
     private final Edition edition;
-    private final Optional<Source> mainSource;
+    private final Optional<JavaSourceFile> mainSource;
     private final Set<Path> entries = new LinkedHashSet<>();
     private final Set<Path> directories = new LinkedHashSet<>();
     private final Set<Path> jars = new LinkedHashSet<>();
-    private final Map<Path, Source> sources = new LinkedHashMap<>();
+    private final Map<Path, JavaSourceFile> sources = new LinkedHashMap<>();
 
     /** The class files, by their paths relative to their directory of the class path. */
     private final Map<String, Path> classFiles = new TreeMap<>();
@@ -77,9 +77,9 @@ final class ClassPath {
         }
     }
 
-    static Optional<Source> mainSource(JavaCommand command, Path folder, Edition edition) throws IOException {
+    static Optional<JavaSourceFile> mainSource(JavaCommand command, Path folder, Edition edition) throws IOException {
         return command.kind() == JavaCommand.Kind.SOURCE
-                ? Optional.of(new Source(folder.resolve(command.main()).toRealPath(), edition))
+                ? Optional.of(new JavaSourceFile(folder.resolve(command.main()).toRealPath(), edition))
                 : Optional.empty();
     }
 
@@ -140,8 +140,8 @@ final class ClassPath {
                 if (depth < DEPTH_MAX && names.contains(entry.getName())) {
                     search(root, file, depth + 1);
                 }
-            } else if (Source.isSource(entry.getName()) && entry.isFile() && !sources.containsKey(file)) {
-                Source source = new Source(file, edition);
+            } else if (JavaSourceFile.isSource(entry.getName()) && entry.isFile() && !sources.containsKey(file)) {
+                JavaSourceFile source = new JavaSourceFile(file, edition);
                 if (depth == 0 || source.root().equals(root)) {
                     add(source);
                 }
@@ -172,7 +172,7 @@ final class ClassPath {
                         file.resolveSibling(file.toFile().getName().replaceFirst("(\\$.*)?\\.class$", ".java")));
     }
 
-    private void add(Source source) {
+    private void add(JavaSourceFile source) {
         sources.put(source.file(), source);
         addNames(source.text());
     }
@@ -190,7 +190,7 @@ final class ClassPath {
     }
 
     /** The file that the command names, or that has the name of its class. */
-    Optional<Source> mainSource() {
+    Optional<JavaSourceFile> mainSource() {
         String name = command.main().replace('.', '/');
         return mainSource.or(() -> sources.values().stream()
                 .filter(source -> Path.of(
@@ -217,7 +217,7 @@ final class ClassPath {
         return jars;
     }
 
-    Collection<Source> sources() {
+    Collection<JavaSourceFile> sources() {
         return sources.values();
     }
 

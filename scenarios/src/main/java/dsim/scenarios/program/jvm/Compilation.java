@@ -64,8 +64,8 @@ final class Compilation {
     Compilation(ClassPath program, Path folder) throws IOException {
         this.program = program;
         this.folder = folder;
-        Optional<Source> main = program.mainSource();
-        Set<Source> sources =
+        Optional<JavaSourceFile> main = program.mainSource();
+        Set<JavaSourceFile> sources =
                 Sets.newLinkedHashSet(Iterables.concat(main.stream().toList(), program.sources()));
         while (!sources.isEmpty() && !compile(sources, main)) {
             boolean hasDropped =
@@ -89,7 +89,7 @@ final class Compilation {
         return classesOfMain;
     }
 
-    private boolean compile(Set<Source> sources, Optional<Source> main) throws IOException {
+    private boolean compile(Set<JavaSourceFile> sources, Optional<JavaSourceFile> main) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new ProgramException("Java sources need a JDK, but " + System.getProperty("java.home")
@@ -135,16 +135,17 @@ final class Compilation {
     /**
      * Shows the first errors of the files that the main one may use; later ones may only follow from leaving those out.
      */
-    NotStartedException failure(Optional<Source> main) {
-        List<Source> used = main.map(Lists::newArrayList).orElseGet(() -> Lists.newArrayList(program.sources()));
+    NotStartedException failure(Optional<JavaSourceFile> main) {
+        List<JavaSourceFile> used =
+                main.map(Lists::newArrayList).orElseGet(() -> Lists.newArrayList(program.sources()));
         for (int i = 0; i < used.size(); i++) {
-            Source user = used.get(i);
+            JavaSourceFile user = used.get(i);
             program.sources().stream()
                     .filter(other -> !used.contains(other) && user.mayUse(other))
                     .forEach(used::add);
         }
         List<Diagnostic<? extends JavaFileObject>> relevant = errors.stream()
-                .filter(error -> !(error.getSource() instanceof Source source) || used.contains(source))
+                .filter(error -> !(error.getSource() instanceof JavaSourceFile source) || used.contains(source))
                 .toList();
         Object first = relevant.get(0).getSource();
         String shown = relevant.stream()
@@ -170,7 +171,7 @@ final class Compilation {
     }
 
     private String describe(Diagnostic<? extends JavaFileObject> error) {
-        String place = error.getSource() instanceof Source source
+        String place = error.getSource() instanceof JavaSourceFile source
                 ? folder.relativize(source.file()) + ":" + error.getLineNumber() + ": "
                 : "";
         return place
@@ -180,9 +181,9 @@ final class Compilation {
     /** Keeps the class files, and hides those that lie beside a source. */
     private final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
 
-        private final Optional<Source> main;
+        private final Optional<JavaSourceFile> main;
 
-        InMemory(JavaFileManager files, Optional<Source> main) {
+        InMemory(JavaFileManager files, Optional<JavaSourceFile> main) {
             super(files);
             this.main = main;
         }

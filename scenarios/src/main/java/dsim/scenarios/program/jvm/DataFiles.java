@@ -33,7 +33,7 @@ final class DataFiles {
 
     void addProgram(ClassPath program) {
         directories.addAll(program.directories());
-        for (Source source : program.sources()) {
+        for (JavaSourceFile source : program.sources()) {
             LITERAL.matcher(source.text()).results().forEach(found -> addText(found.group()));
             WORDS.split(source.packagePath()).forEach(words::add);
             lists |= LISTS.matcher(source.text()).find();

@@ -78,7 +78,7 @@ public final class JavaLauncher implements Launcher {
         Edition edition = node.config().edition();
         return ClassPath.mainSource(JavaCommand.parse(node.commandLine()), folder(node), edition)
                 .filter(source -> source.packagePath().isEmpty())
-                .map(Source::root)
+                .map(JavaSourceFile::root)
                 .filter(root ->
                         !edition.has(Behaviour.MAVEN_LAYOUT) || !root.toString().matches(".*/src/(main|test)/java"))
                 .orElse(folder(node));

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * The identities that programs print for their nodes.
  *
- * <p>{@link LeaderReadings} decides which node an identity means if there is no rule for {@code id}.
+ * <p>{@code LeaderReadings} decides which node an identity means if there is no rule for {@code id}.
  */
 public final class Identities {
 

@@ -13,7 +13,7 @@ import dsim.scenarios.cli.option.ModeOptions;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
-import dsim.scenarios.live.ModeScenario;
+import dsim.scenarios.live.plan.ModeScenario;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;

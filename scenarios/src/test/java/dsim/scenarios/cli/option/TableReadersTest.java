@@ -15,7 +15,7 @@ import dsim.reports.graphfile.GraphFile;
 import dsim.reports.table.NumberColumns;
 import dsim.reports.table.NumberSample;
 import dsim.reports.table.TableException;
-import dsim.scenarios.roster.StudentList;
+import dsim.scenarios.grade.roster.StudentList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

@@ -12,7 +12,7 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.scenarios.browser.PageSimulator;
 import dsim.scenarios.browser.jdk.GeneratedTypes;
 import dsim.scenarios.browser.jdk.TypeTable;
-import dsim.scenarios.playground.LivePage;
+import dsim.scenarios.show.playground.PlaygroundPage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
@@ -76,7 +76,7 @@ public final class PageCompiler {
      */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         Path target = Files.createDirectories(Path.of(arguments[0], PAGE));
-        Path index = Path.of(arguments[0], LivePage.INDEX);
+        Path index = Path.of(arguments[0], PlaygroundPage.INDEX);
         Files.deleteIfExists(index); // a step that fails leaves no earlier simulator in use
         Path work = Path.of(arguments[1]);
         PageCompiler compiler = new PageCompiler(work.resolve("classes"));
@@ -118,11 +118,11 @@ public final class PageCompiler {
             Set<String> packages =
                     reachable.get(i).stream().map(PageCompiler::directory).collect(Collectors.toSet());
             lines.add(Stream.of(
-                            Stream.of(LivePage.PROVIDER + i),
+                            Stream.of(PlaygroundPage.PROVIDER + i),
                             names(providers.get(i)).stream(),
                             files.stream()
                                     .filter(name -> packages.contains(directory(name)))
-                                    .map(name -> LivePage.FILE + name))
+                                    .map(name -> PlaygroundPage.FILE + name))
                     .flatMap(words -> words)
                     .collect(Collectors.joining(" ")));
         }
@@ -222,7 +222,8 @@ public final class PageCompiler {
             }
         }
         for (int i = 0; i < providers.size(); i++) {
-            GeneratorAdapter function = exported(writer, Method.getMethod("void " + LivePage.PROVIDER + i + "()"));
+            GeneratorAdapter function =
+                    exported(writer, Method.getMethod("void " + PlaygroundPage.PROVIDER + i + "()"));
             create(function, Type.getObjectType(TypeTableWriter.name(0)));
             function.invokeStatic(Type.getType(TypeTable.class), ADD_TYPES);
             create(function, Type.getObjectType(TypeTableWriter.name(i + 1)));

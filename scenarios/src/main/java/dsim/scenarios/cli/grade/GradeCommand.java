@@ -1,0 +1,267 @@
+package dsim.scenarios.cli.grade;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
+import dsim.document.Document;
+import dsim.document.Numbers;
+import dsim.random.Seed;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.console.ProgressLine;
+import dsim.scenarios.cli.hunt.SearchOptions;
+import dsim.scenarios.cli.option.Jobs;
+import dsim.scenarios.cli.option.OptionValues;
+import dsim.scenarios.cli.option.ReportOptions;
+import dsim.scenarios.cli.option.SetOption;
+import dsim.scenarios.cli.option.SharedOption;
+import dsim.scenarios.cli.output.JournalPlace;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.Untested;
+import dsim.scenarios.grade.GradeReport;
+import dsim.scenarios.grade.Grading;
+import dsim.scenarios.grade.Mark;
+import dsim.scenarios.grade.Submission;
+import dsim.scenarios.grade.roster.ClassList;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.model.Sweep;
+import dsim.scenarios.program.NotStartedException;
+import dsim.scenarios.program.Programs;
+import dsim.scenarios.program.StalledException;
+import dsim.scenarios.program.Variation;
+import dsim.scenarios.run.seeds.WorkerPool;
+import dsim.scenarios.storage.Journal;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code grade}: hunts the folder of each student with the same seeds. */
+@Command(
+        name = "grade",
+        description = {"Runs each student's programs with the same seeds.", "This runs their code with your rights."},
+        mixinStandardHelpOptions = true)
+public final class GradeCommand implements Callable<Integer> {
+
+    private static final int SEEDS_MAX = 100_000;
+
+    private final Console console;
+
+    @Parameters(index = "0", paramLabel = "SCENARIO", description = "A scenario file with programs.")
+    private String file = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "FOLDER",
+            description = "A folder for each student, or one folder that contains the folders of all students.")
+    private List<Path> folders = new ArrayList<>();
+
+    @Mixin
+    private SharedOption seeds = SharedOption.seeds("The seeds for each student (default: 1..20).");
+
+    @Mixin
+    private SetOption set = new SetOption();
+
+    @Option(names = "--reference", paramLabel = "FOLDER", description = "Your own solution, which has to pass first.")
+    private Optional<Path> reference = Optional.empty();
+
+    @Option(
+            names = "--class",
+            paramLabel = "FILE",
+            description = "The class list, as CSV. A row such as kim,stop.at=60s changes the scenario for one student.")
+    private Optional<String> classList = Optional.empty();
+
+    @Mixin
+    private SharedOption runLimit = SharedOption.time("The processor time that one run may take (default: 1min).");
+
+    @Option(names = "--fresh", description = "Discards the runs of earlier calls.")
+    private boolean fresh;
+
+    @Mixin
+    private SearchOptions search = new SearchOptions();
+
+    @Mixin
+    private Jobs jobs = new Jobs();
+
+    @Mixin
+    private ReportOptions files = new ReportOptions();
+
+    public GradeCommand(Console console) {
+        this.console = console;
+    }
+
+    /** A missing interpreter or JDK is not the fault of a student. */
+    private static void requireLanguages(Scenario scenario) {
+        try {
+            Programs.open(scenario).close();
+        } catch (NotStartedException e) {
+            // it is in the row of this student
+        }
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        files.check(console);
+        Sweep range = OptionValues.seeds(console, seeds.text().orElse("1..20"), SEEDS_MAX);
+        ImmutableList<Seed> all = LongStream.range(0, range.seeds())
+                .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
+                .collect(ImmutableList.toImmutableList());
+        Grading.Plan plan = new Grading.Plan(
+                all,
+                search.varies(),
+                OptionValues.duration("--for", runLimit.text().orElse("1min")));
+        StudentFolders reader = new StudentFolders(
+                console,
+                file,
+                Overrides.none()
+                        .with(set.edits())
+                        .with(search.editsAfter(set.edits()))
+                        .withSeed("1"),
+                classList.map(list -> ClassList.read(console, list)).orElse(ClassList.NONE),
+                reference);
+        List<Submission> students = reader.students(folders);
+        Optional<Submission> solution = reference.map(reader::reference);
+        Scenario scenario = students.get(0).draft().compile().orElseThrow();
+        requireLanguages(scenario);
+        ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
+        JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);
+        try (Journal journal = place.journal();
+                Interruption interruption = new Interruption(console);
+                ProgressLine progress =
+                        ProgressLine.ticking(console, "students").begin(students.size())) {
+            Grading grading = new Grading(plan, journal, console.clock(), interruption, remark -> {
+                progress.clear();
+                console.report(remark + "; Ctrl-C prints the finished rows");
+            });
+            Optional<Mark> ofSolution = solution.flatMap(teachers -> grading.markReference(teachers, wanted))
+                    .filter(mark -> !interruption.isWanted());
+            ImmutableSet<Variation> fair =
+                    ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
+            List<Mark> marks = forEach(
+                    jobs.count(scenario),
+                    students,
+                    progress,
+                    interruption,
+                    student -> grading.mark(student, fair)
+                            .filter(mark ->
+                                    mark.obstacle().isEmpty() || !interruption.isWanted())); // Ctrl-C may kill programs
+            if (grading.reused() > 0) {
+                console.report(Numbers.counted(grading.reused(), "run") + " reused from " + place.path());
+            }
+            GradeReport report = GradeReport.of(
+                    scenario.name(),
+                    all,
+                    Sets.difference(wanted, fair),
+                    Stream.concat(ofSolution.stream(), marks.stream()));
+            Document document = completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks);
+            files.print(console, document);
+            Map<String, String> links = new HashMap<>();
+            files.page().ifPresent(page -> {
+                StudentPages pages = new StudentPages(console, page, report, grading, interruption);
+                for (StudentPages.Page each : forEach(
+                        jobs.count(scenario),
+                        marks,
+                        ProgressLine.ticking(console, "pages").begin(marks.size()),
+                        interruption,
+                        mark -> mark.submission().hasFolder() ? Optional.of(pages.of(mark)) : Optional.empty())) {
+                    pages.write(each);
+                    links.put(each.student(), each.name());
+                }
+            });
+            files.write(completed(report.ofClass(marks, students.size(), links), marks));
+            if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
+                throw new UsageException(
+                        "the marks are incomplete, because a program has neither answered nor computed."
+                                + " Its row says 'no result'. Run the command again to repeat only the missing runs");
+            }
+            return interruption.isWanted() ? ExitCode.INTERRUPTED : ExitCode.of(document.status());
+        } catch (UncheckedIOException e) {
+            throw new UsageException(
+                    place.path() + " cannot be written: " + IoErrors.of(Objects.requireNonNull(e.getCause())));
+        }
+    }
+
+    /**
+     * Adds what was not tested, and the command that repeats the runs without random faults if a student has not passed
+     * them.
+     */
+    private Document completed(Document report, List<Mark> marks) {
+        Untested untested =
+                marks.stream().map(mark -> mark.submission().untested()).reduce(Untested.NOTHING, Untested::and);
+        return untested.addTo(report, search.wayToAllKinds())
+                .withNext(marks.stream()
+                        .flatMap(mark -> mark.seedOfPlan().map(seed -> again(mark, seed)).stream())
+                        .limit(1)
+                        .toList());
+    }
+
+    private dsim.document.Command again(Mark mark, Seed seed) {
+        List<String> words = Lists.newArrayList("grade", file);
+        folders.forEach(folder -> words.add(folder.toString()));
+        reference.ifPresent(folder -> words.addAll(List.of("--reference", folder.toString())));
+        classList.ifPresent(list -> words.addAll(List.of("--class", list)));
+        Iterables.concat(set.values(), mark.submission().plan().settings())
+                .forEach(setting -> words.addAll(List.of("--set", setting)));
+        words.addAll(List.of("--seeds", seed + ".." + seed));
+        if (mark.variations().isEmpty()) {
+            words.add("--no-variations");
+        }
+        return console.call().with(ImmutableList.copyOf(words));
+    }
+
+    /** The variations that the teacher's solution passes with. */
+    private static ImmutableSet<Variation> variationsOf(Mark reference) {
+        if (reference.result() != Mark.Result.PASSED) {
+            throw new UsageException("no student is marked, since the reference solution '"
+                    + reference.submission().folder() + "' does not pass: " + GradeReport.why(reference) + "; "
+                    + reference.finding().observed());
+        }
+        return reference.variations();
+    }
+
+    /** The results in the order of the tasks. */
+    private static <T, R> List<R> forEach(
+            int threads,
+            List<T> tasks,
+            ProgressLine progress,
+            Interruption interruption,
+            Function<T, Optional<R>> work) {
+        SortedMap<Integer, R> results = new TreeMap<>();
+        Iterator<Integer> next = IntStream.range(0, tasks.size()).iterator();
+        try (progress) {
+            WorkerPool.<Integer, Optional<R>>work(
+                    threads,
+                    () -> next.hasNext() && !interruption.isWanted() ? Optional.of(next.next()) : Optional.empty(),
+                    index -> work.apply(tasks.get(index)),
+                    (index, result) -> {
+                        result.ifPresent(each -> results.put(index, each));
+                        progress.step();
+                    });
+        }
+        return ImmutableList.copyOf(results.values());
+    }
+}

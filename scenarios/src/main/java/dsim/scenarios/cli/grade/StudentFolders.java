@@ -1,0 +1,176 @@
+package dsim.scenarios.cli.grade;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.compile.Overrides;
+import dsim.scenarios.compile.ParseResult;
+import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.compile.Untested;
+import dsim.scenarios.compile.nodes.ProgramPaths;
+import dsim.scenarios.grade.StudentFiles;
+import dsim.scenarios.grade.Submission;
+import dsim.scenarios.grade.roster.ClassList;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.RequestReader;
+import dsim.scenarios.request.Resolver;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the scenario of {@code grade} for the folder of each student. */
+final class StudentFolders {
+
+    private final Console console;
+    private final String file;
+    private final Overrides overrides;
+    private final ClassList list;
+    private final RequestReader errors;
+    private final StudentGroups groups;
+
+    StudentFolders(Console console, String file, Overrides overrides, ClassList list, Optional<Path> reference) {
+        if (Resolver.kindOf(console, file).isSavedRun()) {
+            throw new UsageException(
+                    "'" + file + "' is a saved run, which does not show which programs are the student's."
+                            + " Write its scenario to a file, remove 'folder' from the student's groups, and grade with that file:",
+                    ImmutableList.of(console.call()
+                            .with(ImmutableList.of("export", file, "--format", "scenario", "--out", "assignment.yaml"))
+                            .toString()));
+        } else if (!Files.isRegularFile(console.directory().resolve(file))) {
+            throw new UsageException(
+                    "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");
+        }
+        this.console = console;
+        this.file = file;
+        this.overrides = overrides;
+        this.list = list.values().isEmpty() ? list : list.withGroups(groupsIn(console, file, overrides));
+        this.errors = new RequestReader(console, new ScenarioReader(console.algorithms()));
+        this.groups = new StudentGroups(console.directory(), file, reference);
+    }
+
+    private static Set<String> groupsIn(Console console, String file, Overrides overrides) {
+        Set<String> names = new LinkedHashSet<>();
+        new ScenarioReader(console.algorithms())
+                .read(file, new StudentFiles(console.directory(), "."), overrides, tree -> {
+                    names.addAll(tree.mappingsIn("nodes").keySet());
+                    return tree;
+                });
+        return names;
+    }
+
+    /** A student has the name of the folder; where two have the same, all have its path. */
+    List<Submission> students(List<Path> given) {
+        List<Path> folders =
+                given.stream().map(StudentFolders::normalized).distinct().toList();
+        List<Path> all = folders.size() == 1 ? studentsIn(folders.get(0)) : folders;
+        boolean haveOwnNames = all.stream().map(this::nameOf).distinct().count() == all.size();
+        List<Submission> students = all.stream()
+                .map(folder -> read(haveOwnNames ? nameOf(folder) : folder.toString(), folder))
+                .toList();
+        Set<String> unknown = list.without(Lists.transform(students, Submission::student));
+        if (!unknown.isEmpty()) {
+            console.report("in the class list, but not among the folders: " + String.join(", ", unknown));
+        }
+        if (list.values().isEmpty() && !list.cells().isEmpty()) {
+            console.report(
+                    "the class list changes no value of the scenario, so only checkers and drawn numbers use its cells."
+                            + " A value is a cell PATH=VALUE, or one in a column such as nodes.p.python");
+        }
+        Submission usual = students.stream()
+                .filter(each -> list.of(each.student()).isEmpty())
+                .findFirst()
+                .orElse(students.get(0));
+        return Stream.concat(
+                        students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
+                .toList();
+    }
+
+    private String nameOf(Path folder) {
+        return String.valueOf(
+                console.directory().resolve(folder).toAbsolutePath().normalize().getFileName());
+    }
+
+    Submission reference(Path folder) {
+        return read("", normalized(folder));
+    }
+
+    private static Path normalized(Path folder) {
+        return folder.normalize().toString().isEmpty() ? Path.of(".") : folder.normalize();
+    }
+
+    /** A folder is the class if it lacks the programs, and a folder in it has them or is in the class list. */
+    private List<Path> studentsIn(Path folder) {
+        Path real = console.directory().resolve(folder);
+        if (!Files.isDirectory(real) || read(nameOf(folder), folder).lack().isEmpty()) {
+            return List.of(folder);
+        }
+        try (Stream<Path> entries = Files.list(real)) {
+            List<String> all = entries.map(entry -> String.valueOf(entry.getFileName()))
+                    .filter(name -> !name.matches("\\..*|__\\w+|dsim-(runs|sweeps)"))
+                    .sorted()
+                    .toList();
+            List<String> names = all.stream()
+                    .filter(name -> Files.isDirectory(real.resolve(name)))
+                    .toList();
+            boolean isClass = names.stream()
+                    .anyMatch(name -> list.has(name)
+                            || read(name, normalized(folder.resolve(name)))
+                                    .lack()
+                                    .isEmpty());
+            if (isClass && names.size() < all.size()) {
+                console.report("not graded, because each student needs a folder in '" + folder + "': "
+                        + String.join(", ", Iterables.filter(all, name -> !names.contains(name))));
+            }
+            return isClass ? Lists.transform(names, name -> normalized(folder.resolve(name))) : List.of(folder);
+        } catch (IOException e) {
+            throw new UsageException("'" + folder + "' cannot be read: " + IoErrors.of(e));
+        }
+    }
+
+    private Submission read(String student, Path path) {
+        String folder = path.toString();
+        if (!Files.exists(console.directory().resolve(folder))) {
+            throw new UsageException("no such folder: '" + folder + "'");
+        }
+        Overrides own = overrides.with(Lists.transform(list.of(student), Edit::set));
+        StudentFiles loader = new StudentFiles(console.directory(), folder);
+        ScenarioReader reader = new ScenarioReader(console.algorithms());
+        Set<String> ofStudent = new LinkedHashSet<>();
+        ParseResult reading = reader.read(file, loader, own, tree -> {
+            ofStudent.addAll(groups.among(ProgramPaths.foldersOfGroups(tree), () -> runsAlone(reader, own)));
+            try {
+                return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
+            } catch (IllegalArgumentException e) {
+                throw new UsageException("in the class list's row for " + student + ", " + e.getMessage());
+            }
+        });
+        if (reading.scenario().isEmpty() && !list.of(student).isEmpty()) {
+            console.report("with the values that the class list gives " + student + ":");
+        }
+        Scenario scenario = errors.report(reading);
+        if (!list.of(student).isEmpty()) { // the report of the class does not say whose row has set a check aside
+            Untested.of(reading.setAside()).sentence().ifPresent(line -> console.report(student + ": " + line));
+        }
+        if (!scenario.hasPrograms()) {
+            throw new UsageException(
+                    "'" + file + "' starts no program. To verify the records of students, use 'replay --against'");
+        }
+        console.inputs().run(scenario);
+        return Submission.of(student, folder, reading, ofStudent, list.cellsOf(student), loader.lack());
+    }
+
+    private boolean runsAlone(ScenarioReader reader, Overrides own) {
+        StudentFiles files = new StudentFiles(console.directory(), ".");
+        return reader.read(file, files, own).scenario().isPresent()
+                && files.lack().isEmpty();
+    }
+}

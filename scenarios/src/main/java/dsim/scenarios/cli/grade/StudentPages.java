@@ -1,0 +1,140 @@
+package dsim.scenarios.cli.grade;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dsim.document.Answer;
+import dsim.document.Command;
+import dsim.document.Paragraphs;
+import dsim.document.Section;
+import dsim.document.SpaceTime;
+import dsim.random.Seed;
+import dsim.reports.print.HtmlPrinter;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.cli.output.ResultFile;
+import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.grade.GradeReport;
+import dsim.scenarios.grade.Grading;
+import dsim.scenarios.grade.Mark;
+import dsim.scenarios.hunt.shrink.FailureReport;
+import dsim.scenarios.hunt.shrink.ScenarioShrinker;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.show.diagram.DrawnRun;
+import dsim.sim.socket.ProgramException;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The page of each student, and the failing scenario that it shows, beside the page of the class:
+ * {@code marks-ada.html}.
+ */
+final class StudentPages {
+
+    /** How long the failure of one student is shrunk. Each smaller scenario may run into a timeout. */
+    private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
+
+    /**
+     * The files of a student.
+     *
+     * @param name the file name of the page, without its directory
+     * @param files their content, by their paths
+     */
+    record Page(String student, String name, ImmutableMap<Path, String> files) {}
+
+    private final Console console;
+    private final Path ofClass;
+    private final GradeReport report;
+    private final Grading grading;
+    private final Interruption interruption;
+
+    StudentPages(Console console, Path ofClass, GradeReport report, Grading grading, Interruption interruption) {
+        this.grading = grading;
+        this.console = console;
+        this.ofClass = ofClass;
+        this.report = report;
+        this.interruption = interruption;
+    }
+
+    /** Shrinks the first failure of a student. Thread safe. */
+    Page of(Mark mark) {
+        String name = String.valueOf(ofClass.getFileName()).replaceFirst("\\.[^.]*$", "") + "-"
+                + mark.submission().student().replace(File.separatorChar, '-');
+        Path scenario = ofClass.resolveSibling(name + ".yaml");
+        ImmutableMap.Builder<Path, String> files = ImmutableMap.builder();
+        List<Section> sections = new ArrayList<>();
+        Optional<ScenarioDraft> draft = Optional.empty();
+        Optional<Mark.Varied> worse = mark.varied().filter(any -> mark.finding().kind() == Mark.Kind.VARIED);
+        Mark.Finding finding = worse.map(Mark.Varied::finding).orElseGet(mark::finding);
+        if (!finding.observed().isEmpty() && mark.submission().lack().isEmpty()) {
+            try {
+                ScenarioDraft whole = mark.submission()
+                        .varied(worse.map(Mark.Varied::variations).orElse(mark.variations()));
+                boolean isOfPlan = worse.map(Mark.Varied::isOfPlan)
+                        .orElse(mark.seedOfPlan().isPresent());
+                ScenarioDraft varied = isOfPlan ? mark.submission().plan().in(whole) : whole;
+                Seed seed = report.seeds().get(finding.run());
+                draft = Optional.of(varied.with("scenario", "").with("seed", seed.toString()));
+                Scenario asRun = grading.aimed(varied.compile().orElseThrow().withSeed(seed));
+                draft = Optional.of(draft.get().withDrawnFaults(asRun));
+                if (finding.kind() == Mark.Kind.FAILED_CHECK) {
+                    ScenarioShrinker.Failing smallest = smallest(ScenarioShrinker.explicit(varied, asRun, "grade"));
+                    sections.addAll(sections(smallest, scenario));
+                    draft = Optional.of(smallest.draft());
+                }
+            } catch (ScenarioShrinker.NotRepeatedException | ProgramException e) {
+                // the page has the scenario as far as it is known
+            }
+        }
+        draft.ifPresent(
+                failing -> files.put(scenario, failing.withPaths(this::fromPage).text()));
+        List<Command> next = draft.map(any -> console.call().with("run", scenario.toString(), "--narrate")).stream()
+                .toList();
+        files.put(
+                ofClass.resolveSibling(name + ".html"),
+                HtmlPrinter.print(report.ofStudent(mark, sections).withNext(next)));
+        return new Page(mark.submission().student(), name + ".html", files.buildOrThrow());
+    }
+
+    private ScenarioShrinker.Failing smallest(ScenarioShrinker.Failing first) {
+        long begun = console.clock().read();
+        BooleanSupplier isOver =
+                () -> interruption.isWanted() || console.clock().read() - begun > SHRINKING_MAX.toNanos();
+        return ScenarioShrinker.shrink(first, interruption, isOver, size -> {});
+    }
+
+    private static List<Section> sections(ScenarioShrinker.Failing failing, Path scenario) {
+        List<Section> sections =
+                new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty()));
+        // The assumptions are those of dsim's actors, not of the student's programs.
+        sections.removeIf(
+                section -> List.of("test", "assumptions").contains(section.key()) || section instanceof Answer);
+        sections.add(0, new Paragraphs("", "", ImmutableList.of(FailureReport.sentence(failing.failure()))));
+        DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
+                .filter(SpaceTime.class::isInstance)
+                .forEach(sections::add);
+        sections.sort(Comparator.comparing(section -> section.key().equals("smallest"))); // the moment comes first
+        return sections;
+    }
+
+    private String fromPage(String path) {
+        Path directory = console.directory()
+                .resolve(ofClass)
+                .toAbsolutePath()
+                .normalize()
+                .resolveSibling("");
+        String relative = directory
+                .relativize(console.directory().resolve(path).toAbsolutePath().normalize())
+                .toString();
+        return relative.isEmpty() ? "." : relative;
+    }
+
+    void write(Page page) {
+        page.files().forEach((path, content) -> ResultFile.at(console, path).write(content));
+    }
+}

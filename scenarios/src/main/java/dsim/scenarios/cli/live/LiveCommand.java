@@ -1,0 +1,83 @@
+package dsim.scenarios.cli.live;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.LiveMode;
+import dsim.algorithms.lab.Lab;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.cli.option.Subcommands;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.registry.Labs;
+import dsim.scenarios.workspace.UsageException;
+import java.util.Comparator;
+import java.util.List;
+import picocli.CommandLine;
+
+/** {@code live} and {@code serve}: the commands that run algorithms on real sockets. */
+public final class LiveCommand {
+
+    private LiveCommand() {}
+
+    public static CommandLine live(Console console, ImmutableList<String> words) {
+        return of(
+                        console,
+                        LiveMode.Command.LIVE,
+                        words,
+                        new Subcommands().with("run", () -> new LiveRunCommand(console)))
+                .group(
+                        words,
+                        "Runs clients and peers on real sockets, with other programs.",
+                        "name an algorithm, or 'run'. For example:",
+                        console.call().with("live", "run", "bully-leader-crash"));
+    }
+
+    public static CommandLine serve(Console console, ImmutableList<String> words) {
+        return of(console, LiveMode.Command.SERVE, words, new Subcommands())
+                .group(
+                        words,
+                        "Runs a server on real sockets, until Ctrl-C or --for.",
+                        "name a server. For example:",
+                        console.call().with("serve", "gcd"));
+    }
+
+    /** Replaces {@code serve LAB} by the command of the lab's server, unless an algorithm has a server of that name. */
+    public static ImmutableList<String> withServerOfLab(Console console, ImmutableList<String> words) {
+        List<String> server = words.size() > 1 && words.get(0).equals("serve")
+                ? Labs.named(words.get(1)).map(Lab::server).orElse(ImmutableList.of())
+                : List.of();
+        ImmutableList<String> behind = words.subList(1, words.size());
+        return server.isEmpty()
+                        || of(console, LiveMode.Command.SERVE, behind, new Subcommands())
+                                .areEnoughFor(behind)
+                ? words
+                : ImmutableList.copyOf(Iterables.concat(server, Iterables.skip(words, 2)));
+    }
+
+    /**
+     * Adds the live mode that the arguments name, or else all. Descriptions are loaded on demand, starting with
+     * algorithms whose name contains the mode's name.
+     *
+     * @throws UsageException if two algorithms declare modes of the same name
+     */
+    private static Subcommands of(
+            Console console, LiveMode.Command command, ImmutableList<String> words, Subcommands commands) {
+        String word = words.isEmpty() ? "" : words.get(0);
+        AlgorithmRegistry registry = console.algorithms();
+        registry.names().stream()
+                .sorted(Comparator.comparing(name -> !name.contains(word)))
+                .takeWhile(name -> !commands.areEnoughFor(words))
+                .map(name -> registry.algorithm(name).orElseThrow())
+                .forEach(algorithm -> addModes(commands, command, console, algorithm));
+        return commands;
+    }
+
+    private static <C extends Record, M, T> void addModes(
+            Subcommands commands, LiveMode.Command command, Console console, Algorithm<C, M, T> algorithm) {
+        for (LiveMode<C, M, ?> mode : algorithm.liveModes()) {
+            if (mode.command() == command) {
+                commands.with(mode.word(), words -> AlgorithmCommand.of(console, algorithm, mode));
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dsim.scenarios.cli.output;
+
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.storage.Build;
+import dsim.scenarios.storage.Journal;
+import dsim.scenarios.workspace.IoErrors;
+import dsim.scenarios.workspace.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The open journal of a scenario's sweeps.
+ *
+ * @param path as shown to the user
+ */
+public record JournalPlace(Path path, Journal journal) {
+
+    private static final Path JOURNALS = Path.of("dsim-sweeps");
+
+    /**
+     * Opens {@code SCENARIO.jsonl}. If another build wrote that file, says so and opens {@code SCENARIO.BUILD.jsonl}.
+     *
+     * @param anew whether to discard the runs of this build
+     * @throws UsageException if the journal is in use or cannot be opened
+     */
+    public static JournalPlace open(Console console, String scenario, boolean anew) {
+        Build build = console.build();
+        String own = scenario + "." + build.fingerprint();
+        Path path = file(exists(console, own) && !exists(console, scenario) ? own : scenario);
+        for (int number = 1; ; number++) {
+            try {
+                return new JournalPlace(path, Journal.open(console.directory().resolve(path), build, anew));
+            } catch (Journal.ForeignException e) {
+                Path next = file(number == 1 ? own : own + "-" + number);
+                console.report(path + " " + e.getMessage() + " and is kept; this build uses " + next);
+                path = next;
+            } catch (Journal.BusyException e) {
+                throw new UsageException("another sweep of this scenario is running: it uses " + path);
+            } catch (IOException e) {
+                throw new UsageException(path + " cannot be used: " + IoErrors.of(e));
+            }
+        }
+    }
+
+    private static Path file(String name) {
+        return JOURNALS.resolve(name + ".jsonl");
+    }
+
+    private static boolean exists(Console console, String name) {
+        return Files.exists(console.directory().resolve(file(name)));
+    }
+}

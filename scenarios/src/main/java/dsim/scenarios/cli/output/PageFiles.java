@@ -1,0 +1,71 @@
+package dsim.scenarios.cli.output;
+
+import com.google.common.collect.Iterables;
+import com.google.common.hash.Hashing;
+import dsim.document.Document;
+import dsim.reports.print.CsvPrinter;
+import dsim.reports.print.HtmlPrinter;
+import dsim.reports.print.JsonPrinter;
+import dsim.reports.print.PageProgram;
+import dsim.scenarios.cli.console.Console;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * An HTML report with its data in files beside it. The user has not named these, so they replace only what dsim wrote:
+ * the page lists their hashes, by which the next page recognizes them.
+ */
+public record PageFiles(Console console, ResultFile page, PageProgram program, boolean hasCsv) {
+
+    public void write(Document report) {
+        String before = page.content()
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElse("");
+        Map<String, byte[]> data = new LinkedHashMap<>();
+        data.put(".json", JsonPrinter.print(report).getBytes(StandardCharsets.UTF_8));
+        if (hasCsv) {
+            data.put(".csv", CsvPrinter.print(report).getBytes(StandardCharsets.UTF_8));
+        }
+        String hashes = data.values().stream().map(PageFiles::hash).collect(Collectors.joining(" "));
+        String html = HtmlPrinter.print(report, program)
+                .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>");
+        Map<ResultFile, byte[]> files = new LinkedHashMap<>();
+        files.put(page, html.getBytes(StandardCharsets.UTF_8));
+        data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), bytes));
+
+        Iterator<String> outcomes = ResultFile.storeAll(files).iterator();
+        console.report(page + outcomes.next());
+        page.finish();
+        Iterator<String> endings = data.keySet().iterator();
+        for (ResultFile file : Iterables.skip(files.keySet(), 1)) {
+            report(page.withEnding(endings.next()), file, outcomes.next());
+        }
+    }
+
+    /** The first file beside the page that is free, or belongs to the page. */
+    private ResultFile beside(String ending, byte[] bytes, String pageBefore) {
+        ResultFile file = page.withEnding(ending);
+        for (int number = 2;
+                file.isTakenUnless(old -> pageBefore.contains(hash(old)) || Arrays.equals(old, bytes));
+                number++) {
+            file = page.withEnding("-" + number + ending);
+        }
+        return file.own();
+    }
+
+    private void report(ResultFile usual, ResultFile file, String outcome) {
+        if (!file.name().equals(usual.name())) {
+            console.report(usual + " is kept, since it does not belong to this page; " + file + outcome);
+        } else {
+            console.report(file + outcome);
+        }
+    }
+
+    private static String hash(byte[] content) {
+        return Hashing.sha256().hashBytes(content).toString();
+    }
+}

@@ -1,0 +1,80 @@
+package dsim.scenarios.compile.expect;
+
+import dsim.algorithm.MetricDefinition;
+import dsim.scenarios.model.ExpectationSpec;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+
+/** Formats an expectation in one line, such as {@code eventually leader-agreed within 6s after crash}. */
+public final class ExpectationText {
+
+    private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
+    private static final MathContext OBSERVED = new MathContext(9);
+
+    private ExpectationText() {}
+
+    public static String of(ExpectationSpec spec) {
+        if (spec instanceof ExpectationSpec.Always always) {
+            return "always " + always.check().name();
+        } else if (spec instanceof ExpectationSpec.Eventually eventually) {
+            return "eventually " + eventually.check().name()
+                    + eventually
+                            .within()
+                            .map(within -> " within " + seconds(within))
+                            .orElse("")
+                    + " after " + eventually.after().word();
+        } else if (spec instanceof ExpectationSpec.Finally last) {
+            return "finally " + last.check().name()
+                    + spec.finalWindow()
+                            .map(within -> " within " + seconds(within))
+                            .orElse("");
+        } else if (spec instanceof ExpectationSpec.Sometimes sometimes) {
+            return "sometimes " + sometimes.check().name();
+        } else if (spec instanceof ExpectationSpec.AtEnd atEnd) {
+            return "at end " + atEnd.measure().name() + bounds(atEnd);
+        } else if (spec instanceof ExpectationSpec.History history) {
+            return "linearizable " + history.model();
+        }
+        throw new AssertionError("unhandled: " + spec);
+    }
+
+    private static String bounds(ExpectationSpec.AtEnd atEnd) {
+        MetricDefinition.Unit unit = atEnd.measure().unit();
+        if (atEnd.min().equals(atEnd.max())) {
+            return " is " + text(atEnd.min().getAsDouble(), unit);
+        }
+        StringBuilder bounds = new StringBuilder();
+        atEnd.min().ifPresent(min -> bounds.append(" min ").append(text(min, unit)));
+        atEnd.max().ifPresent(max -> bounds.append(" max ").append(text(max, unit)));
+        return bounds.toString();
+    }
+
+    private static String text(double bound, MetricDefinition.Unit unit) {
+        return text(new BigDecimal(bound, MathContext.DECIMAL64), unit);
+    }
+
+    /** The value of a metric, written like the bounds that it is compared with. */
+    public static String observed(double value, MetricDefinition.Unit unit) {
+        return text(new BigDecimal(value, OBSERVED), unit);
+    }
+
+    private static String text(BigDecimal number, MetricDefinition.Unit unit) {
+        return switch (unit) {
+            case COUNT -> plain(number);
+            case BYTES -> plain(number) + "B";
+            case SECONDS -> plain(number) + "s";
+            case MILLISECONDS -> plain(number) + "ms";
+            case NANOSECONDS -> plain(number) + "ns";
+            case RATIO -> plain(number.multiply(HUNDRED)) + "%";
+        };
+    }
+
+    private static String seconds(Duration duration) {
+        return plain(BigDecimal.valueOf(duration.toNanos(), 9)) + "s";
+    }
+
+    private static String plain(BigDecimal number) {
+        return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
+    }
+}

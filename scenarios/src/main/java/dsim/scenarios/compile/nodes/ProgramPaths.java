@@ -1,0 +1,144 @@
+package dsim.scenarios.compile.nodes;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.scenarios.compile.value.NamedFiles;
+import dsim.scenarios.program.DrawnNumbers;
+import dsim.scenarios.yaml.Source;
+import dsim.scenarios.yaml.SourceRange;
+import dsim.scenarios.yaml.Tree;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The values of a scenario that say where code is: the folders of groups, and the files of checkers. */
+public final class ProgramPaths {
+
+    static final String FOLDER = "folder";
+    public static final String CHECKER = "checker";
+    public static final String CELLS = "cells";
+
+    /** A key of a mapping that has a path, or would have one by default. */
+    private record Place(Tree.Mapping mapping, String key) {
+
+        String get() {
+            return mapping.text(key).orElse(".");
+        }
+
+        void set(String path) {
+            SourceRange place = SourceRange.beginningOf(Source.commandLine(path));
+            mapping.put(key, place, new Tree.Leaf(place, path, true));
+        }
+    }
+
+    private ProgramPaths() {}
+
+    private static Map<String, Tree.Mapping> groups(Tree.Mapping scenario) {
+        return Maps.filterValues(
+                scenario.mappingsIn("nodes"),
+                group -> ProgramFormat.languageOf(group).isPresent());
+    }
+
+    private static List<Place> all(Tree.Mapping scenario) {
+        return Stream.concat(
+                        groups(scenario).values().stream().map(group -> new Place(group, FOLDER)),
+                        checkers(scenario).stream())
+                .toList();
+    }
+
+    private static List<Place> checkers(Tree.Mapping scenario) {
+        List<Place> places = new ArrayList<>();
+        for (Tree.Mapping expectation : scenario.mappingsIn("expect").values()) {
+            if (expectation.value("finally").orElse(null) instanceof Tree.Mapping check
+                    && check.value(CHECKER).isPresent()) {
+                places.add(new Place(check, CHECKER));
+            }
+        }
+        return places;
+    }
+
+    /**
+     * Makes a path relative to the loader instead of the scenario file, so that the resolved scenario needs no file.
+     */
+    public static String rebase(Tree.Mapping mapping, String key) {
+        String given = mapping.text(key).orElseThrow();
+        SourceRange place = mapping.valuePlace(key);
+        Source source =
+                place.origin().kind() == Source.Kind.DEFAULT ? mapping.place().origin() : place.origin();
+        String path = source.kind() == Source.Kind.FILE
+                ? NamedFiles.beside(source.name(), given).replaceFirst("(.)/\\.$", "$1")
+                : given;
+        mapping.put(key, mapping.keyPlace(key), new Tree.Leaf(place, path, true));
+        return path;
+    }
+
+    /**
+     * Gives a scenario as written the paths of the resolved one, so that it can be saved in the directory of the
+     * loader.
+     */
+    public static Tree.Mapping withPathsOf(Tree.Mapping resolved, Tree.Mapping written) {
+        Iterator<Place> rebased = all(resolved).iterator();
+        all(written).forEach(place -> place.set(rebased.next().get()));
+        return written;
+    }
+
+    /** Replaces all paths of a scenario. */
+    public static Tree.Mapping map(Tree.Mapping scenario, UnaryOperator<String> replacement) {
+        all(scenario).forEach(place -> place.set(replacement.apply(place.get())));
+        return scenario;
+    }
+
+    /** Removes what differs between users: where the programs and checkers are. */
+    public static Tree.Mapping withoutDirectories(Tree.Mapping scenario) {
+        all(scenario)
+                .forEach(place -> place.set(
+                        place.key.equals(FOLDER)
+                                ? "."
+                                : place.get().substring(place.get().lastIndexOf('/') + 1)));
+        return scenario;
+    }
+
+    /** The folder that each group of programs names, relative to the loader. */
+    public static ImmutableMap<String, Optional<String>> foldersOfGroups(Tree.Mapping scenario) {
+        return ImmutableMap.copyOf(Maps.transformValues(
+                groups(scenario.copy()), group -> group.text(FOLDER).map(any -> rebase(group, FOLDER))));
+    }
+
+    /** Gives a folder to some groups. */
+    public static Tree.Mapping withFolder(Tree.Mapping scenario, Set<String> groups, String folder) {
+        Maps.filterKeys(groups(scenario), groups::contains)
+                .values()
+                .forEach(group -> new Place(group, FOLDER).set(folder));
+        return scenario;
+    }
+
+    /**
+     * Adds to the cells that each checker gets. A cell also fixes the {@linkplain DrawnNumbers drawn number} of its
+     * name.
+     */
+    public static Tree.Mapping withCells(Tree.Mapping scenario, Map<String, String> cells) {
+        for (Tree.Mapping group : groups(scenario).values()) {
+            Place command = new Place(
+                    group, ProgramFormat.languageOf(group).orElseThrow().key());
+            String fixed = DrawnNumbers.given(command.get(), cells);
+            if (!fixed.equals(command.get())) {
+                command.set(fixed);
+            }
+        }
+        for (Place checker : checkers(scenario)) {
+            Tree.Mapping check = checker.mapping;
+            if (!cells.isEmpty() && check.value(CELLS).isEmpty()) {
+                check.put(CELLS, check.place(), new Tree.Mapping(check.place()));
+            }
+            if (check.value(CELLS).orElse(null) instanceof Tree.Mapping given) {
+                cells.forEach((name, text) -> new Place(given, name).set(text));
+            }
+        }
+        return scenario;
+    }
+}

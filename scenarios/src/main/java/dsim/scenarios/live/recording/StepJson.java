@@ -1,0 +1,210 @@
+package dsim.scenarios.live.recording;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dsim.actor.Address;
+import dsim.actor.ByteString;
+import dsim.actor.DisconnectCause;
+import dsim.live.Input;
+import dsim.live.Step;
+import dsim.scenarios.live.plan.LivePlan;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
+import java.lang.reflect.RecordComponent;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts the steps of a live run to JSON and back. An input has a member for each component of its record.
+ *
+ * <p>The lines of a recording contain these fields:
+ *
+ * <ul>
+ *   <li>the first line: {@code recording} (the version of the format, which is 3), {@code dsim} (the release),
+ *       {@code build}, {@code revisions}, {@code scenario}, {@code definition} (the scenario as {@code check
+ *       --resolved} prints it), {@code nodes} (the addresses of the nodes), {@code options}, {@link ScenarioChanges
+ *       changes}, and {@code asPlanned} and {@code withNetwork} if they are true
+ *   <li>a step: {@code node}, {@code at} (nanoseconds since the start), {@code input}, {@code clock} (the time of day,
+ *       if the actor has read it), {@code does} (a description of what the actor did), {@link ObserverClock
+ *       observerClock} (if the observer has read it)
+ *   <li>the last line: {@code ended} (why the run ended), {@code at}, {@code steps}, {@code HostFindings},
+ *       {@code digest}, {@code sha256} (the hash of all lines)
+ * </ul>
+ *
+ * <p>The other fields of a step depend on its {@code input}:
+ *
+ * <ul>
+ *   <li>{@code start}: The node starts.
+ *   <li>{@code accepted}: A peer connects. Each node numbers its connections from 1. Fields: {@code connection},
+ *       {@code peer}.
+ *   <li>{@code bytes}: Bytes arrive on a connection. Fields: {@code connection}, {@code hex}.
+ *   <li>{@code message}: A message arrives. The field {@code hex} contains the encoded message. Fields:
+ *       {@code connection}, {@code hex}.
+ *   <li>{@code dropped}: Bytes arrive that do not form a valid message. Fields: {@code connection}, {@code what},
+ *       {@code size}, {@code why}.
+ *   <li>{@code ended}: A connection ends. Fields: {@code connection}, {@code why}, and for a {@link DisconnectCause}
+ *       also {@code cause} and {@code detail}, and perhaps {@code retryAfter} in seconds.
+ *   <li>{@code packet}: A datagram arrives. Fields: {@code peer}, {@code hex}.
+ *   <li>{@code unsent}: A datagram could not be sent. Fields: {@code peer}, {@code why}.
+ *   <li>{@code timer}: A timer fires. Timers are numbered in the order in which the node sets them. Fields:
+ *       {@code number}.
+ *   <li>{@code stored}: The node's storage answers. Fields: {@code hex}.
+ *   <li>{@code planned}: dsim carries out a part of the request or the fault with this position in the scenario, from
+ *       0. Fields: {@code act}, {@code number}.
+ * </ul>
+ *
+ * <p>If a protocol transfers files, as BitTorrent does, the raw bytes would make the recording too large. So dsim
+ * writes a step with the input {@code message} for each valid message, and with the input {@code dropped} for invalid
+ * bytes. For each block of a file, the recording then contains only the length and the hash.
+ */
+final class StepJson {
+
+    private static final String NODE = "node";
+    private static final String AT = "at";
+    private static final String INPUT = "input";
+    private static final String CLOCK = "clock";
+    private static final String DOES = "does";
+    private static final String CAUSE = "cause";
+    private static final String DETAIL = "detail";
+    private static final String RETRY_AFTER = "retryAfter";
+    private static final ImmutableMap<String, Class<?>> INPUTS =
+            Maps.uniqueIndex(Arrays.asList(Input.class.getPermittedSubclasses()), StepJson::name);
+
+    private StepJson() {}
+
+    private static String name(Class<?> input) {
+        return Ascii.toLowerCase(input.getSimpleName());
+    }
+
+    /** Values of these types have the same name in all inputs. */
+    private static String name(RecordComponent component) {
+        Class<?> type = component.getType();
+        if (type == ByteString.class) {
+            return "hex";
+        }
+        return type == Address.class ? "peer" : component.getName().equals("reason") ? "why" : component.getName();
+    }
+
+    static ImmutableMap<String, Object> of(Step step, Optional<DisconnectCause> cause) {
+        ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
+        object.put(NODE, step.node()).put(AT, step.atNanos());
+        object.put(INPUT, name(step.input().getClass()));
+        try {
+            for (RecordComponent component : step.input().getClass().getRecordComponents()) {
+                Object value = component.getAccessor().invoke(step.input());
+                object.put(
+                        name(component),
+                        value instanceof ByteString bytes
+                                ? bytes.toHex()
+                                : value instanceof Enum<?> reason
+                                        ? reason.name()
+                                        : value instanceof Number ? value : value.toString());
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
+        cause.ifPresent(known -> putCause(object, known));
+        step.clock().ifPresent(clock -> object.put(CLOCK, clock.toString()));
+        return object.put(DOES, step.effects()).buildOrThrow();
+    }
+
+    private static void putCause(ImmutableMap.Builder<String, Object> object, DisconnectCause cause) {
+        object.put(CAUSE, cause.kind().name()).put(DETAIL, cause.detail());
+        if (!cause.retryAfter().isZero()) {
+            object.put(RETRY_AFTER, cause.retryAfter().toSeconds());
+        }
+    }
+
+    static Optional<DisconnectCause> cause(Map<?, ?> object) throws BrokenRecordException {
+        if (!object.containsKey(CAUSE)) {
+            return Optional.empty();
+        }
+        DisconnectCause.Kind kind = (DisconnectCause.Kind) value(object, CAUSE, DisconnectCause.Kind.class);
+        long seconds = object.containsKey(RETRY_AFTER) ? JsonReader.number(object, RETRY_AFTER, Integer.MAX_VALUE) : 0;
+        return Optional.of(new DisconnectCause(kind, JsonReader.text(object, DETAIL), Duration.ofSeconds(seconds)));
+    }
+
+    static Step read(Map<?, ?> object) throws BrokenRecordException {
+        return new Step(
+                JsonReader.text(object, NODE),
+                JsonReader.number(object, AT, Long.MAX_VALUE),
+                input(object),
+                clock(object),
+                effects(object));
+    }
+
+    private static Input input(Map<?, ?> object) throws BrokenRecordException {
+        String name = JsonReader.text(object, INPUT);
+        Class<?> type = INPUTS.get(name);
+        if (type == null) {
+            throw new BrokenRecordException("unknown input '" + name + "'");
+        }
+        List<Object> values = new ArrayList<>();
+        for (RecordComponent component : type.getRecordComponents()) {
+            values.add(value(object, name(component), component.getType()));
+        }
+        try {
+            return (Input) type.getConstructors()[0].newInstance(values.toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static Object value(Map<?, ?> object, String name, Class<?> type) throws BrokenRecordException {
+        if (type == int.class) {
+            return (int) JsonReader.number(object, name, Integer.MAX_VALUE);
+        } else if (type == long.class) {
+            return JsonReader.number(object, name, Long.MAX_VALUE);
+        }
+        String text = JsonReader.text(object, name);
+        if (type == Address.class) {
+            return LivePlan.recordedAddress(text);
+        } else if (type == ByteString.class) {
+            try {
+                return ByteString.ofHex(text);
+            } catch (IllegalArgumentException e) {
+                throw new BrokenRecordException("'" + name + "' must be hexadecimal digits");
+            }
+        } else if (type == String.class) {
+            return text;
+        }
+        return Arrays.stream(type.getEnumConstants())
+                .filter(reason -> ((Enum<?>) reason).name().equals(text))
+                .findFirst()
+                .orElseThrow(() -> new BrokenRecordException(
+                        "unknown " + (name.equals("why") ? "reason" : name) + " '" + text + "'"));
+    }
+
+    private static Optional<Instant> clock(Map<?, ?> object) throws BrokenRecordException {
+        if (!object.containsKey(CLOCK)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Instant.parse(JsonReader.text(object, CLOCK)));
+        } catch (DateTimeException e) {
+            throw new BrokenRecordException("invalid time '" + JsonReader.text(object, CLOCK) + "'");
+        }
+    }
+
+    private static ImmutableList<String> effects(Map<?, ?> object) throws BrokenRecordException {
+        ImmutableList.Builder<String> effects = ImmutableList.builder();
+        if (!(object.get(DOES) instanceof List<?> all)) {
+            throw new BrokenRecordException("the list '" + DOES + "' is missing");
+        }
+        for (Object effect : all) {
+            if (!(effect instanceof String line)) {
+                throw new BrokenRecordException("the list '" + DOES + "' must contain strings only");
+            }
+            effects.add(line);
+        }
+        return effects.build();
+    }
+}

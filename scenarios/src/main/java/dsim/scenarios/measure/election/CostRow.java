@@ -1,0 +1,79 @@
+package dsim.scenarios.measure.election;
+
+import dsim.reports.stats.Summary;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The runs with one size and one loss. The statistics cover only the finished elections, because giving up is no cheap
+ * election.
+ */
+record CostRow(Trial.Setup setup, List<Trial> trials) {
+
+    int size() {
+        return setup.size();
+    }
+
+    /**
+     * The number of runs whose election was cut off. A run without the planned election is neither finished nor
+     * unfinished.
+     */
+    long unfinished() {
+        return trials.stream()
+                .filter(trial -> trial.abort().isPresent() || trial.count().isPresent() && !trial.isFinished())
+                .count();
+    }
+
+    long agreedRuns() {
+        return trials.stream().filter(Trial::hasAgreed).count();
+    }
+
+    List<ElectionCount> finished() {
+        return trials.stream()
+                .filter(Trial::isFinished)
+                .flatMap(trial -> trial.count().stream())
+                .toList();
+    }
+
+    /** The node that has started every finished election alone. */
+    Optional<String> starter() {
+        List<Optional<String>> starters =
+                finished().stream().map(ElectionCount::starter).distinct().toList();
+        return starters.size() == 1 ? starters.get(0) : Optional.empty();
+    }
+
+    List<String> typesExcludedByName() {
+        return finished().stream()
+                .flatMap(count -> count.excludedByName().elementSet().stream())
+                .distinct()
+                .toList();
+    }
+
+    Optional<Summary> messages() {
+        return summary(ElectionCount::messages);
+    }
+
+    Optional<Double> median(ToDoubleFunction<ElectionCount> number) {
+        return summary(number).map(Summary::median);
+    }
+
+    Optional<Double> seconds() {
+        return median(count -> count.secondsToAgree().orElseThrow());
+    }
+
+    private Optional<Summary> summary(ToDoubleFunction<ElectionCount> number) {
+        double[] values = finished().stream().mapToDouble(number).toArray();
+        return values.length == 0 ? Optional.empty() : Optional.of(Summary.of(values));
+    }
+
+    /** The textbook's worst case of Bully. */
+    long bully() {
+        return size() * (size() + 1L);
+    }
+
+    /** The textbook's worst case of the ring, in which all nodes start an election. */
+    long ring() {
+        return size() * (2L * size() + 1);
+    }
+}

@@ -1,0 +1,77 @@
+package dsim.scenarios.measure.election;
+
+import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.Aggregate;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.history.ElectionVerbs;
+import dsim.check.Metric;
+import dsim.trace.MessageTypes;
+import dsim.trace.Routine;
+import dsim.trace.TraceEvent;
+import java.util.function.Predicate;
+
+/**
+ * The ways to tell the messages of an election from heartbeats and other messages. The first rule that suits an
+ * algorithm applies.
+ */
+enum CountingRule {
+    /** A message counts if its sending raises the algorithm's metric {@code election.messages}. */
+    METRIC,
+    /** Only {@code RequestVote} and the types of its answers count, as in Raft. */
+    VOTES,
+    /** The algorithm has a type such as {@code Election}, so the usual names count, as they do in programs. */
+    NAMES,
+    /** Every message counts, unless it implements {@link Routine}. */
+    ALL_BUT_ROUTINE;
+
+    static CountingRule of(Electors electors) {
+        if (electors.metric().isPresent()) {
+            return METRIC;
+        }
+        ImmutableSet<String> types = electors.algorithm().messageTypes();
+        if (types.contains("RequestVote")) {
+            return VOTES;
+        }
+        return types.stream().anyMatch(ElectionVerbs::startsElection) ? NAMES : ALL_BUT_ROUTINE;
+    }
+
+    /**
+     * Creates the filter of one run. It must be asked once about each sent message, after the aggregates have received
+     * the event.
+     */
+    Predicate<TraceEvent> filter(Electors electors, SharedAggregates shared) {
+        return switch (this) {
+            case METRIC ->
+                new RaisesMetric(shared.of(
+                        new Aggregate<>(electors.metric().orElseThrow().metric())));
+            case VOTES -> send -> MessageTypes.nameOf(send.subject()).contains("Vote");
+            case NAMES -> new ElectionVerbs()::counts;
+            case ALL_BUT_ROUTINE -> send -> !isRoutine(send);
+        };
+    }
+
+    /** Whether an uncounted message may still belong to the election, because only its name has excluded it. */
+    boolean excludesByName(TraceEvent send) {
+        return this == NAMES && !isRoutine(send);
+    }
+
+    private static boolean isRoutine(TraceEvent send) {
+        return MessageTypes.contentOf(send.subject()) instanceof Routine;
+    }
+
+    private static final class RaisesMetric implements Predicate<TraceEvent> {
+        private final Metric metric;
+        private double value;
+
+        RaisesMetric(Metric metric) {
+            this.metric = metric;
+        }
+
+        @Override
+        public boolean test(TraceEvent send) {
+            double before = value;
+            value = metric.measuredValueOrZero();
+            return value > before;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dsim.scenarios.program.check;
+
+import dsim.algorithm.Deployment;
+import dsim.algorithm.SharedAggregates;
+import dsim.check.Condition;
+import dsim.scenarios.program.Gap;
+import dsim.scenarios.program.ProgramSettings;
+import dsim.scenarios.program.WatchRule;
+import java.util.function.BiFunction;
+
+/** A check of programs, with the kind of fact that it reads. */
+public record FactCheck(
+        WatchRule.Key fact, BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> condition)
+        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, Gap.Reader {
+
+    @Override
+    public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
+        return condition.apply(run, shared);
+    }
+
+    /**
+     * Whether a correct program can fail just because no rule matches the line in which it gives up a lock or a peer,
+     * or changes its leader.
+     */
+    public boolean needsAllFacts() {
+        return fact == WatchRule.Key.LEADER || fact == WatchRule.Key.ACQUIRE || fact == WatchRule.Key.UNLINK;
+    }
+
+    @Override
+    public boolean dependsOn(Gap gap) {
+        return gap.facts().contains(fact);
+    }
+}

@@ -1,0 +1,121 @@
+package dsim.scenarios.request.editing;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import dsim.algorithms.lab.Input.Places;
+import dsim.scenarios.compile.Edit;
+import dsim.scenarios.request.FaultPlan;
+import dsim.scenarios.request.Setting;
+import dsim.scenarios.schema.ValueTypes;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the value of an input that sets a field of requests. In an exercise, the value may be a list of keys. */
+final class RequestLists {
+    private static final int VALUES_MAX = 100;
+
+    /** The requests of a list follow within this time, so that they come before the end of the lab. */
+    private static final long SPREAD_MILLIS = 10_000;
+
+    private final Places.Requests places;
+    private final Edit.Given given;
+    private final boolean isExercise;
+
+    /**
+     * Reads one use.
+     *
+     * @param isExercise whether the nodes have the identifiers of an exercise
+     */
+    RequestLists(Places.Requests places, Edit.Given given, boolean isExercise) {
+        this.places = places;
+        this.given = given;
+        this.isExercise = isExercise;
+    }
+
+    private List<String> values() {
+        if (!isExercise || !places.mayList() || !given.value().contains(",")) {
+            return List.of(given.value());
+        }
+        List<String> values =
+                Splitter.on(',').trimResults().splitToList(given.value().replaceFirst("^\\[(.*)]$", "$1"));
+        checkArgument(!values.contains(""), "a value of the list is missing");
+        checkArgument(ImmutableSet.copyOf(values).size() == values.size(), "a value is given twice");
+        checkArgument(values.size() <= VALUES_MAX, "a list may have at most %s values", VALUES_MAX);
+        return values;
+    }
+
+    private List<String> quoted() {
+        return Lists.transform(values(), value -> FlowText.scalar(value, true));
+    }
+
+    /**
+     * Repeats requests for the further values of a list, at most a second apart. The repetitions of a saved run's list
+     * are removed. Empty if neither is needed.
+     *
+     * @param paths the fields that the input sets
+     * @param earlier the values that a saved run has recorded
+     */
+    List<Setting> repeated(Tree.Mapping scenario, List<String> paths, List<String> earlier) {
+        List<String> values = quoted();
+        if (values.size() == 1 && earlier.size() <= 1) {
+            return List.of();
+        }
+        long gapMillis = Math.min(1000, SPREAD_MILLIS / values.size());
+        List<String> workload = new ArrayList<>();
+        scenario.copy().mappingsIn("workload").forEach((index, request) -> {
+            Optional<String> at = request.text("at");
+            if (!paths.contains("workload[" + index + "]." + places.field())) {
+                if (request.text(places.field()).filter(earlier::contains).isEmpty()) {
+                    workload.add(FlowText.of(request));
+                }
+                return;
+            }
+            checkArgument(at.isPresent(), "a list needs requests that have a time 'at'");
+            for (int i = 0; i < values.size(); i++) {
+                NodeLists.put(request, places.field(), values.get(i));
+                NodeLists.put(
+                        request,
+                        "at",
+                        FaultPlan.text(ValueTypes.DURATION.parse(at.get()).plusMillis(i * gapMillis)));
+                workload.add(FlowText.of(request));
+            }
+        });
+        return List.of(Setting.of(given, "workload", workload.toString()));
+    }
+
+    /**
+     * Sets the first value, and records all values of an exercise for the lab's terms.
+     *
+     * @param groups the groups that have the exercise's identifiers
+     */
+    List<Setting> settings(ImmutableList<String> paths, List<String> groups) {
+        List<Setting> settings = new ArrayList<>(List.of(new Setting(given, paths, ImmutableList.of(quoted().get(0)))));
+        groups.forEach(group -> settings.add(
+                Setting.of(given, "nodes." + group + ".params." + places.recordedIn(), quoted().toString())));
+        return settings;
+    }
+
+    /** Warns of keys that are hashed as words, although they look like identifiers. */
+    Optional<String> warning() {
+        if (!places.mayList()) {
+            return Optional.empty();
+        } else if (!isExercise) {
+            return Optional.of(given + " is hashed as one word. To look up each number, give the nodes' --ids too")
+                    .filter(any -> given.value().matches("[0-9]+(, ?[0-9]+)+"));
+        }
+        List<String> words = values().stream()
+                .filter(value -> value.matches("(?i)(k|key)[ _-]?[0-9]+|[0-9]+( +[0-9]+)+"))
+                .toList();
+        return words.stream()
+                .findFirst()
+                .map(word -> given.option() + " hashes '" + word + "' as a word. If it is an identifier, write "
+                        + word.replaceFirst("^\\D+", "").replaceAll(" +", ","));
+    }
+}

@@ -1,0 +1,96 @@
+package dsim.scenarios.run.seeds;
+
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Executes independent tasks on several threads. The calling thread supplies tasks and consumes results, so that only
+ * the tasks themselves must be thread-safe. Results arrive in any order.
+ */
+public final class WorkerPool {
+
+    private static final long POLL_MILLIS = 200;
+
+    /** A finished task with its result or exception. */
+    private record Finished<T, R>(T task, Optional<R> result, Optional<Throwable> thrown) {}
+
+    private WorkerPool() {}
+
+    /**
+     * Executes tasks until none is left. If a task throws an exception, running tasks are interrupted, and the
+     * exception is rethrown.
+     *
+     * @param jobs the number of threads; at least 1
+     * @param next supplies the next task; empty if none is available now. It is called again after each result, until
+     *     it is empty while no task is running
+     * @param work executes a task; called from several threads
+     * @param done consumes a result; called from the calling thread
+     */
+    public static <T, R> void work(int jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
+        if (jobs < 1) {
+            throw new IllegalArgumentException("number of parallel tasks must be positive: " + jobs);
+        }
+        work(() -> jobs, next, work, done);
+    }
+
+    /** Runs tasks on a number of threads that may change, also while tasks are running. */
+    public static <T, R> void work(
+            IntSupplier jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
+        BlockingQueue<Finished<T, R>> results = new LinkedBlockingQueue<>();
+        @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // the core size is set below
+        ThreadPoolExecutor threads =
+                new ThreadPoolExecutor(1, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+        try {
+            int running = 0;
+            while (true) {
+                threads.setCorePoolSize(jobs.getAsInt());
+                // One task more than threads waits, so that no thread does.
+                Optional<T> task = running <= threads.getCorePoolSize() ? next.get() : Optional.empty();
+                if (task.isPresent()) {
+                    T begun = task.get();
+                    threads.execute(() -> results.add(finish(begun, work)));
+                    running++;
+                } else if (running == 0) {
+                    return;
+                } else {
+                    Finished<T, R> finished = results.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    if (finished != null) {
+                        complete(finished, done);
+                        running--;
+                    }
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for runs", e);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static <T, R> Finished<T, R> finish(T task, Function<T, R> work) {
+        try {
+            return new Finished<>(task, Optional.of(work.apply(task)), Optional.empty());
+        } catch (RuntimeException | Error e) {
+            return new Finished<>(task, Optional.empty(), Optional.of(e));
+        }
+    }
+
+    private static <T, R> void complete(Finished<T, R> finished, BiConsumer<T, R> done) {
+        if (finished.thrown().isPresent()) {
+            Throwable thrown = finished.thrown().get();
+            if (thrown instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) thrown;
+        }
+        done.accept(finished.task(), finished.result().orElseThrow());
+    }
+}

@@ -1,0 +1,37 @@
+package dsim.scenarios.show.diagram;
+
+import com.google.common.collect.ImmutableList;
+import dsim.document.SpaceTime;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.run.SimulatedRun;
+import dsim.trace.TraceSink;
+import java.util.Optional;
+
+/**
+ * A finished run with its space-time diagram.
+ *
+ * @param report the report with charts and the diagram
+ */
+public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
+
+    /** Runs a scenario in the simulator. */
+    public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
+        RunTimeline timeline = new RunTimeline();
+        SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
+        FinishedRun run = new SimulatedRun(
+                        scenario,
+                        ImmutableList.<TraceSink>builder()
+                                .add(timeline, recorder)
+                                .add(listeners)
+                                .build()
+                                .toArray(TraceSink[]::new))
+                .explain();
+        SpaceTime diagram = recorder.diagram(run);
+        return new DrawnRun(
+                run.result(), diagram, new RunReport(run).charts(timeline).diagram(Optional.of(diagram)));
+    }
+}

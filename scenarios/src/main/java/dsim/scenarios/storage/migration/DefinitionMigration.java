@@ -1,0 +1,133 @@
+package dsim.scenarios.storage.migration;
+
+import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.Corrects;
+import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.schema.ConfigSchema;
+import dsim.scenarios.yaml.ResolvedText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.YamlText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Migrates the resolved scenario in a record or recording. */
+public final class DefinitionMigration {
+
+    /** For each algorithm, how it behaved in format 1, before it had the parameter, where that is not the default. */
+    private static final ImmutableMap<String, String> IMPLIED =
+            ImmutableMap.of("gossip-peer", "reconnect: false", "pricefeed", "any-host: true");
+
+    /** The first revision of Chord in which a removal names its key. */
+    private static final int CHORD_REMOVES_BY_KEY = 5;
+
+    /**
+     * The revision of each election in which any difference between the starts made a node late. Before it, no node was
+     * late.
+     */
+    private static final ImmutableMap<String, Integer> LATE_AT_ONCE =
+            ImmutableMap.of("bully", 2, "chang-roberts", 2, "ring", 3);
+
+    private final Tree.Mapping definition;
+    private boolean isChanged;
+
+    private DefinitionMigration(Tree.Mapping definition) {
+        this.definition = definition;
+    }
+
+    /** The definition that means now what the stored definition meant. An invalid definition stays as it is. */
+    public static String of(String stored, long format, Map<String, Integer> revisions, boolean predatesTcpTimeout) {
+        return YamlText.mapping(stored)
+                .map(tree -> {
+                    DefinitionMigration migration = new DefinitionMigration(tree);
+                    migration.addEarlierMachines(predatesTcpTimeout);
+                    migration.addEarlierBehaviour(format, revisions);
+                    return migration.isChanged ? ResolvedText.of(tree) : stored;
+                })
+                .orElse(stored);
+    }
+
+    /** A definition that names no model of TCP or no edition is older than that choice, and means the first one. */
+    private void addEarlierMachines(boolean predatesTcpTimeout) {
+        List<Tree.Mapping> programs = groups().filter(group ->
+                        group.value("python").or(() -> group.value("java")).isPresent())
+                .toList();
+        programs.forEach(group -> add(group, "edition: 1"));
+        definition.mapping("chaos").ifPresent(chaos -> add(chaos, "edition: 1"));
+        definition.mapping("network").ifPresent(network -> add(network, "tcp: simple"));
+        if (predatesTcpTimeout && programs.isEmpty()) { // with programs, the default is still the same
+            definition.mapping("network").ifPresent(network -> add(network, "tcp-timeout: 15s"));
+        }
+    }
+
+    /** Switches off the corrections that are later than the revisions of a stored run. */
+    private void addEarlierBehaviour(long format, Map<String, Integer> revisions) {
+        if (format == 1) {
+            IMPLIED.forEach(this::addParameter);
+        }
+        AlgorithmRegistry shipped = AlgorithmRegistry.ofClassPath();
+        groups().forEach(group -> group.text("run")
+                .flatMap(shipped::algorithm)
+                .ifPresent(algorithm -> switchOff(group, algorithm, revisions.getOrDefault(algorithm.name(), 0))));
+        LATE_AT_ONCE.forEach((election, atOnce) -> {
+            int revision = revisions.getOrDefault(election, 0);
+            if (revision <= atOnce) {
+                addParameter(election, "late-after: " + (revision == atOnce ? "1ns" : "never"));
+            }
+        });
+        if (revisions.getOrDefault("chord", 0) < CHORD_REMOVES_BY_KEY) {
+            parameters("chord").forEach(this::shareChordValues);
+        }
+    }
+
+    /**
+     * Sets a group's {@linkplain Corrects switches} to false, if their corrections are later than the stored revision.
+     */
+    private void switchOff(Tree.Mapping group, Algorithm<?, ?, ?> algorithm, int storedRevision) {
+        ConfigSchema.of(algorithm.config()).switches().forEach((key, revision) -> {
+            if (storedRevision < revision) {
+                add(group, "params: {}");
+                group.mapping("params").ifPresent(params -> add(params, key + ": false"));
+            }
+        });
+    }
+
+    /** Up to release 0.9.0, keys with the same identifier shared one value in a ring with a given number of bits. */
+    private void shareChordValues(Tree.Mapping params) {
+        if (params.text("bits").orElse("").matches("[0-9]+")
+                && params.text("bug").orElse("none").equals("none")) {
+            params.remove("bug");
+            add(params, "bug: shared-value");
+        }
+    }
+
+    private void addParameter(String algorithm, String entry) {
+        parameters(algorithm).forEach(params -> add(params, entry));
+    }
+
+    /** Adds an entry, such as {@code reconnect: false}, unless the mapping has its key. */
+    private void add(Tree.Mapping mapping, String entry) {
+        YamlText.mapping(entry)
+                .orElseThrow()
+                .entries()
+                .forEach((key, value) -> isChanged |= mapping.entries().putIfAbsent(key, value) == null);
+    }
+
+    private Stream<Tree.Mapping> groups() {
+        return definition.mappingsIn("nodes").values().stream();
+    }
+
+    private Stream<Tree.Mapping> parameters(String algorithm) {
+        return groups().filter(group -> group.text("run").equals(Optional.of(algorithm)))
+                .flatMap(group -> group.mapping("params").stream());
+    }
+
+    /** Whether a stored definition has a section, but is older than one of the section's keys. */
+    public static boolean lacks(String stored, String section, String key) {
+        return YamlText.mapping(stored).stream()
+                .flatMap(tree -> tree.mapping(section).stream())
+                .anyMatch(mapping -> mapping.value(key).isEmpty());
+    }
+}

@@ -1,0 +1,153 @@
+package dsim.scenarios.cli.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HuntCommandTest {
+
+    private static final String BUGGY = "bully-bug-old-leader";
+    private static final String FOUND = "hunt-bully-bug-old-leader-18";
+
+    @TempDir
+    private Path directory;
+
+    private Shell shell;
+
+    @BeforeEach
+    void open() {
+        shell = Shell.in(directory);
+    }
+
+    private Shell.Said hunt(String... more) {
+        return shell.run(ImmutableList.<String>builder()
+                .add("hunt", BUGGY)
+                .add(more)
+                .build()
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void writesAMinimalFailingScenarioAndAPassingVariant() throws IOException {
+        Shell.Said said = hunt("--seeds", "16..20");
+
+        assertEquals(ExitCode.FAILED, said.exitCode(), said.err());
+        assertTrue(said.out().contains("FAIL      5 seeds (16..20): 4 passed, 1 failed (20.00 %"), said.out());
+        assertTrue(said.out().contains("@SimTest(scenario = \"" + FOUND + ".yaml\", pinned = {18})"), said.out());
+        assertTrue(said.out().lines().allMatch(line -> line.length() <= 100), said.out());
+        try (Stream<Path> files = Files.list(directory)) {
+            assertEquals(
+                    ImmutableSet.of(FOUND + ".yaml", FOUND + "-passes.yaml", FOUND + ".html"),
+                    files.map(file -> file.getFileName().toString()).collect(ImmutableSet.toImmutableSet()));
+        }
+        assertEquals(ExitCode.FAILED, shell.run("run", FOUND + ".yaml").exitCode());
+        assertEquals(ExitCode.OK, shell.run("run", FOUND + "-passes.yaml").exitCode());
+    }
+
+    @Test
+    void stopsAtTheFirstFailureUnlessSeedsAreGiven() {
+        String found = hunt("--jobs", "1").out();
+
+        assertTrue(found.contains("18 seeds (1..18): 17 passed, 1 failed, first: seed 18"), found);
+        assertEquals(found, hunt("--jobs", "3").out());
+    }
+
+    @Test
+    void boundsTheFailureRateIfAllSeedsPass() {
+        Shell.Said said = hunt("--seeds", "1..100", "--set", "nodes.p.params.bug=none");
+
+        assertEquals(ExitCode.OK, said.exitCode());
+        assertTrue(said.out().contains("100 seeds (1..100): all passed, failure rate below 2.95 % (95 %)"), said.out());
+    }
+
+    @Test
+    void listsTheFaultsWithoutShrinking() throws IOException {
+        hunt("--seeds", "18", "--no-shrink");
+
+        String text = Files.readString(directory.resolve(FOUND + ".yaml"));
+        assertTrue(text.contains("crash:") && text.contains("count: 5") && !text.contains("chaos:"), text);
+        assertEquals(ExitCode.FAILED, shell.run("run", FOUND + ".yaml").exitCode());
+    }
+
+    @Test
+    void saysWhatBecomesOfTheFilesOfAnEarlierHunt() {
+        String first = hunt("--seeds", "18", "--no-shrink").err();
+        String shrunk = hunt("--seeds", "18").err();
+        String last = hunt("--seeds", "18", "--no-shrink").err();
+
+        assertEquals(1, first.lines().filter(line -> line.contains(".yaml")).count(), first);
+        assertTrue(shrunk.contains(FOUND + ".yaml replaced"), shrunk);
+        assertTrue(last.contains(FOUND + "-passes.yaml"), last);
+    }
+
+    @Test
+    void namesTheMissingSectionsOnlyIfAHuntHasNoFaults() throws IOException {
+        Files.writeString(directory.resolve("calm.yaml"), "{stop: {at: 20s}, nodes: {n: {run: berkeley, count: 3}}}");
+
+        String calm =
+                shell.run("hunt", "calm.yaml", "--seeds", "1..3", "--brief").out();
+        String storm = shell.run("hunt", "calm.yaml", "--seeds", "1..3", "--brief", "--storm")
+                .out();
+
+        assertTrue(calm.contains("'chaos'") && !calm.contains("medians"), calm);
+        assertTrue(!storm.contains("'chaos'") && storm.contains("medians"), storm);
+    }
+
+    /** Both elections of term 4, the crash between them, and the second vote of n1. */
+    @Test
+    void showsTheCausesOfTheFailure() {
+        String found = shell.run("hunt", "raft-bug-lost-vote", "--seeds", "689").out();
+
+        assertTrue(
+                Pattern.compile(
+                                "n1 leads term 4.*n1 crashes.*n1 -> n2: Vote term=4 isGranted=true.*n2 leads term 4",
+                                Pattern.DOTALL)
+                        .matcher(found)
+                        .find(),
+                found);
+    }
+
+    @Test
+    void acceptsFaultsFromTheCommandLine() {
+        assertEquals(ExitCode.OK, hunt("--seeds", "18", "--faults", "pause").exitCode());
+        assertEquals(
+                ExitCode.OK,
+                hunt("--seeds", "18", "--faults", "{kinds: [crash], to: 1s}").exitCode());
+        assertEquals(ExitCode.USAGE, hunt("--faults", "crush").exitCode());
+    }
+
+    /** The leader changes only after a long pause of p3. */
+    @ParameterizedTest
+    @CsvSource({
+        "p3, --storm, false",
+        "p1, --storm, true",
+        "p3, --storm --set chaos.nodes=p1, true",
+        "p1, --set chaos.for=9s --set chaos.nodes=p3, false",
+        "p3, --set chaos.for=1ms, true"
+    })
+    void keepsTheOtherLimitsBesideKindsOfFaults(String node, String options, boolean leaderStays) throws IOException {
+        Files.writeString(
+                directory.resolve("s.yaml"),
+                "{stop: {at: 100s}, nodes: {p: {run: bully, count: 3}}, expect: [{always: at-most-one-leader}],"
+                        + " chaos: {kinds: [duplicate], from: 5s, nodes: " + node + "}}");
+
+        Shell.Said said = shell.run(("hunt s.yaml --seeds 1..5 --json --faults pause " + options).split(" "));
+
+        assertEquals(ExitCode.OK, said.exitCode(), said.err());
+        assertEquals(leaderStays, said.out().replace(" ", "").contains("\"leaderChanges\":0"), said.out());
+    }
+}
