@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Combines the values of {@code --set} with the lists {@code --ids}, {@code --clock} and {@code --key}. A value applies
- * before the lists, so that their nodes inherit it. If the lists leave no trace of the value, it applies after them.
+ * before the lists, so that their nodes inherit it. If the lists leave no trace of the value, it applies after them. So
+ * does a value for a node that only a list creates.
  */
 final class SetOrder {
 
@@ -42,7 +43,7 @@ final class SetOrder {
         List<Edit> before = new ArrayList<>(request.edits());
         for (Edit edit : Lists.reverse(hasNewList ? request.newEdits() : request.edits())) {
             Request with = request.silent().keeping(before::contains);
-            if (edit.author() != Edit.Author.USER || !isLost(edit, with)) {
+            if (edit.author() != Edit.Author.USER || !(namesListedNode(edit, with) || isLost(edit, with))) {
                 continue;
             }
             if (changes(edit, listed(with))) {
@@ -58,6 +59,24 @@ final class SetOrder {
         after.removeAll(before);
         return listed(after.isEmpty() ? request : request.keeping(before::contains))
                 .with(after);
+    }
+
+    /**
+     * Whether an edit changes a node that only a list creates. Before the lists, {@code nodes.p5.start} would mean a
+     * member of the group p, and {@code nodes.p5=} would remove nothing.
+     */
+    private boolean namesListedNode(Edit edit, Request with) {
+        Request without = with.keeping(each -> !each.equals(edit));
+        try {
+            Request listed = listed(without);
+            return !isInNode(edit, without) && isInNode(edit, listed) && changes(edit, listed);
+        } catch (UsageException e) {
+            return false; // a list needs this edit
+        }
+    }
+
+    private static boolean isInNode(Edit edit, Request request) {
+        return request.tree().mappingsIn("nodes").keySet().stream().anyMatch(node -> edit.isWithin("nodes." + node));
     }
 
     /** Whether the lists give the same scenario with and without an edit, and that scenario lacks the edit's value. */

@@ -195,6 +195,52 @@ class SetLawTest {
         assertCommandsRepeatRuns(dsim.json("sweep saved --starter 1,3 --seeds 1..1" + FAILING), "starters");
     }
 
+    @ParameterizedTest
+    @CsvSource({"9@1s+5s", "9@500ms", "3@500ms", "5@3s+1s"})
+    void aSweepWithIdentifiersAndACrashPrintsTheCommandsOfItsRuns(String crash) throws IOException {
+        String lab = "bully-coordinator-collapses";
+        String options = " --ids 3,9,5,7 --crash " + crash;
+        save(lab + options);
+        dsim.json("run " + lab + " --out plain");
+
+        for (String source : List.of(lab + options, "saved", "plain" + options)) {
+            String sweep = "sweep " + source + " --loss 0%,30% --seeds 1..1" + FAILING;
+
+            assertCommandsRepeatRuns(dsim.json(sweep), sweep);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ring --ids 7,12,3,20,9                       | nodes.p20=
+        bully-coordinator-collapses --ids 2,8,4,6,11 | nodes.p6=
+        ring --ids 5,9,3                             | nodes.p9.start=500ms
+        """)
+    void aValueReachesANodeThatOnlyAListCreates(String exercise, String set) throws IOException {
+        save(exercise);
+        String expected = dsim.digest("run exported.yaml --set " + set);
+
+        assertNotEquals(dsim.digest("run saved"), expected);
+        assertEquals(expected, dsim.digest("run saved --set " + set));
+        assertEquals(expected, dsim.digest("run " + exercise + " --set " + set));
+    }
+
+    @Test
+    void movingTheCoordinatorsCrashKeepsTheSurvivingStarter() throws IOException {
+        String exercise = "bully-coordinator-collapses --crash p5@500ms";
+        String set = " --set faults[0].at=1200ms";
+        save(exercise);
+
+        JsonNode run = dsim.json("run saved" + set);
+
+        assertEquals("pass", run.required("verdict").asString());
+        assertEquals(List.of("p1"), run.required("elections").findValuesAsString("node"));
+        assertEquals(
+                dsim.digest("run exported.yaml" + set), run.required("digest").asString());
+        assertEquals(
+                dsim.digest("run " + exercise + set), run.required("digest").asString());
+    }
+
     /** Of the four processes, 9 has crashed. With d processes above the starter, an election costs d² + n − 1 messages. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
