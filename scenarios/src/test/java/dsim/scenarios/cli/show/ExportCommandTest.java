@@ -219,7 +219,7 @@ class ExportCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--format dot          | expected one of shiviz, perfetto, pcapng, mermaid, graphml",
+                "--format dot          | expected one of animation, shiviz, perfetto, mermaid, graphml, pcapng, overlay, scenario",
                 "--format pcapng       | name a file with --out",
                 "--format mermaid --nodes q9 | --nodes q9: the run has no such node or group",
                 "--format shiviz --types Electoin | --types Electoin: the run has no such type. Did you mean 'Election'?",
