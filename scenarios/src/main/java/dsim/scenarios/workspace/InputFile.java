@@ -71,7 +71,8 @@ public final class InputFile implements dsim.algorithm.InputFile {
         int most = mebibytesMax << 20;
         byte[] bytes;
         Path path = workspace.directory().resolve(name);
-        workspace.inputs().read(path);
+        // The shell may have connected standard input to a file, which no output may replace.
+        workspace.inputs().read(name.equals("-") ? Path.of("/dev/stdin") : path);
         try {
             if (Files.isRegularFile(path) && Files.size(path) > most) {
                 throw tooLarge();

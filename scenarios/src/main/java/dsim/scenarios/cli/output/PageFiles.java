@@ -4,22 +4,21 @@ import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
 import dsim.document.Document;
 import dsim.reports.print.CsvPrinter;
-import dsim.reports.print.HtmlPrinter;
 import dsim.reports.print.JsonPrinter;
-import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * An HTML report with its data in files beside it. The user has not named these, so they replace only what dsim wrote:
  * the page lists their hashes, by which the next page recognizes them.
  */
-public record PageFiles(Console console, ResultFile page, PageProgram program, boolean hasCsv) {
+public record PageFiles(Console console, ResultFile page, Function<Document, String> printer, boolean hasCsv) {
 
     public void write(Document report) {
         String before = page.content()
@@ -31,7 +30,7 @@ public record PageFiles(Console console, ResultFile page, PageProgram program, b
             data.put(".csv", CsvPrinter.print(report).getBytes(StandardCharsets.UTF_8));
         }
         String hashes = data.values().stream().map(PageFiles::hash).collect(Collectors.joining(" "));
-        String html = HtmlPrinter.print(report, program)
+        String html = printer.apply(report)
                 .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>");
         Map<ResultFile, byte[]> files = new LinkedHashMap<>();
         files.put(page, html.getBytes(StandardCharsets.UTF_8));
