@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.hash.Hashing;
 import dsim.scenarios.cli.console.ExitCode;
@@ -12,6 +13,7 @@ import dsim.scenarios.run.RunRecord;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,40 +174,35 @@ class StoredFilesTest {
     @TempDir
     private Path directory;
 
-    private Shell shell;
+    /** Runs a command, after it has provided the files that the arguments name. */
+    private Shell.Said run(String... arguments) {
+        Stream.of(arguments).forEach(this::provide);
+        return Shell.in(directory).run(arguments);
+    }
 
-    @BeforeEach
-    void copyTheFiles() throws IOException {
-        shell = Shell.in(directory);
-        for (String release : List.of(
-                FIRST,
-                SECOND,
-                THIRD,
-                FOURTH,
-                FIFTH,
-                SIXTH,
-                SEVENTH,
-                EIGHTH,
-                NINTH,
-                TENTH,
-                ELEVENTH,
-                TWELFTH,
-                THIRTEENTH,
-                FOURTEENTH,
-                FIFTEENTH,
-                SIXTEENTH,
-                SEVENTEENTH,
-                EIGHTEENTH,
-                NINETEENTH,
-                TWENTIETH)) {
-            Path source = Path.of("src/test/resources/releases", release, "files");
-            try (Stream<Path> files = Files.walk(source)) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, directory.resolve(release).resolve(source.relativize(file)));
-                }
+    /** Resolves a path. At the first use of a release's folder, it copies that release. The folder {@code now} gets a new run. */
+    private synchronized Path provide(String path) {
+        String folder = Splitter.on('/').splitToList(path).get(0);
+        Path source = Path.of("src/test/resources/releases", folder, "files");
+        if (Files.notExists(directory.resolve(folder))) {
+            if (folder.equals("now")) {
+                provide(TASK);
+                Shell.in(directory).run("run", TASK, "--log", "json", "--out", folder);
+            } else if (Files.isDirectory(source)) {
+                copy(source, directory.resolve(folder));
             }
         }
-        shell.run("run", TASK, "--log", "json", "--out", "now");
+        return directory.resolve(path);
+    }
+
+    private static void copy(Path source, Path target) {
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, target.resolve(source.relativize(file)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static Stream<Path> recent() {
@@ -224,14 +220,14 @@ class StoredFilesTest {
     @ParameterizedTest
     @MethodSource("recent")
     void ofRecentReleasesReplayAsIdentical(Path file) {
-        shell.run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
+        run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
     }
 
     @Tag("proof")
     @ParameterizedTest
     @MethodSource("older")
     void ofOlderReleasesReplayAsIdentical(Path file) {
-        shell.run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
+        run("replay", file.toString()).assertSays(ExitCode.OK, "identical: ");
     }
 
     /** The clocks show 15:00, 14:50 and 15:25, so their average is 15:05. */
@@ -328,7 +324,7 @@ class StoredFilesTest {
     /** The saved clocks show 0:50, 1:10 and 1:00. If the second clock shows 1:20 instead, their average is 1:03:20. */
     @Test
     void keepTheOtherClocksIfOneClockChanges() {
-        Shell.Said said = shell.run("run", NINETEENTH + "/berkeley-times", "--clock", "kmc=1:20", "--json");
+        Shell.Said said = run("run", NINETEENTH + "/berkeley-times", "--clock", "kmc=1:20", "--json");
 
         JsonNode round = JsonMapper.shared().readTree(said.out()).path("round");
         assertEquals(800, round.at("/0/correction").asDouble(), 1e-3);
@@ -381,7 +377,7 @@ class StoredFilesTest {
 
     /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
     private JsonNode identicalReplay(String release, String... arguments) {
-        Shell.Said said = Shell.in(directory.resolve(release))
+        Shell.Said said = Shell.in(provide(release))
                 .run(Stream.concat(Stream.of("replay", "--json"), Stream.of(arguments))
                         .toArray(String[]::new));
         said.assertSays(ExitCode.OK, "identical: ");
@@ -395,9 +391,7 @@ class StoredFilesTest {
     void includeProgramsThatReportDeadPeers(String release, String name) {
         PythonLab.assumePython();
 
-        Shell.in(directory.resolve(release))
-                .run("replay", name, "--run-programs")
-                .assertSays(ExitCode.OK, "identical: ");
+        Shell.in(provide(release)).run("replay", name, "--run-programs").assertSays(ExitCode.OK, "identical: ");
     }
 
     /** The calls of {@link PublicInterfaceTest} run no program, so they cannot keep these released fields. */
@@ -405,7 +399,7 @@ class StoredFilesTest {
     void keepTheReportsOfCrashedPeersInJson() {
         PythonLab.assumePython();
 
-        String json = Shell.in(directory.resolve(SEVENTEENTH))
+        String json = Shell.in(provide(SEVENTEENTH))
                 .run("run", "dead-peer.yaml", "--json")
                 .out();
 
@@ -419,13 +413,13 @@ class StoredFilesTest {
     /** The scenario lasts 4 s, and the later of the two added faults ends at 6 s. */
     @Test
     void includeTheEditsOfARecord() {
-        shell.run("run", FOURTEENTH + "/changed-record", "--crash", "p1@5s+1s")
+        run("run", FOURTEENTH + "/changed-record", "--crash", "p1@5s+1s")
                 .assertSays(ExitCode.OK, "10.000 s of virtual time");
     }
 
     @Test
     void nameTheCorrectionOfAnswersThatWereDecodedAsRequests() {
-        shell.run("replay", ELEVENTH + "/cristian-lab").assertSays(ExitCode.DIVERGED, "dsim, revision 18");
+        run("replay", ELEVENTH + "/cristian-lab").assertSays(ExitCode.DIVERGED, "dsim, revision 18");
     }
 
     @ParameterizedTest
@@ -451,9 +445,7 @@ class StoredFilesTest {
     void includeAProgram(String release) {
         PythonLab.assumePython();
 
-        Shell.in(directory.resolve(release))
-                .run("replay", "exchange", "--run-programs")
-                .assertSays(ExitCode.OK, "identical: ");
+        Shell.in(provide(release)).run("replay", "exchange", "--run-programs").assertSays(ExitCode.OK, "identical: ");
     }
 
     @ParameterizedTest
@@ -479,56 +471,47 @@ class StoredFilesTest {
                 TWENTIETH
             })
     void includeAJournalThatOpens(String release) {
-        shell.run("replay", release + "/journal.jsonl")
+        run("replay", release + "/journal.jsonl")
                 .assertSays(ExitCode.DIVERGED, "Journal of 3 runs by dsim " + release, "3 PASS 99");
     }
 
     @Test
     void areRejectedForAChangedSystemRatherThanForTheirEnd() {
-        shell.run(
-                "run",
-                "bully-smallest-wins",
-                "--set",
-                "stop.at=25s",
-                "--set",
-                "network.latency=6ms",
-                "--out",
-                "changed");
+        run("run", "bully-smallest-wins", "--set", "stop.at=25s", "--set", "network.latency=6ms", "--out", "changed");
 
-        shell.run("replay", "changed", "--against", "bully-smallest-wins")
-                .assertSays(ExitCode.FAILED, "network.latency");
+        run("replay", "changed", "--against", "bully-smallest-wins").assertSays(ExitCode.FAILED, "network.latency");
     }
 
     @Test
     void areAcceptedWithTheSimpleTcpOnlyIfTheirReleaseHadNoOther() {
-        shell.run("run", "torrent-seed-leaves", "--set", "network.tcp=simple", "--out", "simple");
+        run("run", "torrent-seed-leaves", "--set", "network.tcp=simple", "--out", "simple");
 
-        shell.run("replay", FOURTH + "/torrent-seed-leaves", "simple", "--against", "torrent-seed-leaves")
+        run("replay", FOURTH + "/torrent-seed-leaves", "simple", "--against", "torrent-seed-leaves")
                 .assertSays(ExitCode.FAILED, "1 of 2 records accepted", "another scenario: network.tcp");
     }
 
     @Test
     void areKeptByTheSameRunWithTheSimpleTcp() {
-        shell.run("run", TASK, "--set", "network.tcp=simple", "--out", SECOND + "/three")
+        run("run", TASK, "--set", "network.tcp=simple", "--out", SECOND + "/three")
                 .assertSays(ExitCode.OK, "(unchanged)");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {SECOND + "/three", FOURTH + "/three", TWELFTH + "/gossip-lab", "now"})
     void areTakenAsScenarios(String record) {
-        shell.run("run", record + "/run.json").assertSays(ExitCode.OK, "the same events as the saved run");
-        shell.run("replay", record, "--until", "10ms").assertSays(ExitCode.OK, "identical up to here");
+        run("run", record + "/run.json").assertSays(ExitCode.OK, "the same events as the saved run");
+        run("replay", record, "--until", "10ms").assertSays(ExitCode.OK, "identical up to here");
     }
 
     @Test
     void thatThisBuildDoesNotRepeatShowNoStateAndWarnOfTheComparison() {
-        shell.run("replay", FIRST + "/three", "--until", "10ms").assertSays(ExitCode.DIVERGED);
-        shell.run("run", FIRST + "/three", "--latency", "7ms").assertSays(ExitCode.OK, "Even without a change");
+        run("replay", FIRST + "/three", "--until", "10ms").assertSays(ExitCode.DIVERGED);
+        run("run", FIRST + "/three", "--latency", "7ms").assertSays(ExitCode.OK, "Even without a change");
     }
 
     @Test
     void ofTheFirstReleaseStandBesideANewRun() {
-        shell.run("replay", FIRST + "/three")
+        run("replay", FIRST + "/three")
                 .assertSays(
                         ExitCode.DIVERGED,
                         "reproduced by dsim 0.1.0, commit d5c1349",
@@ -542,7 +525,7 @@ class StoredFilesTest {
 
     @Test
     void areNotComparedByValuesThatTheyLack() {
-        String report = shell.run("replay", FIRST + "/three").out();
+        String report = run("replay", FIRST + "/three").out();
 
         assertTrue(report.contains("messages.sent"), report);
         assertFalse(report.contains("messages.in-flight"), report);
@@ -556,7 +539,7 @@ class StoredFilesTest {
                 Pattern.compile("\"receives ").matcher(read(file)).results().count();
         long sent = Pattern.compile("\"sends ").matcher(read(file)).results().count();
 
-        shell.run("replay", file)
+        run("replay", file)
                 .assertSays(
                         ExitCode.DIVERGED,
                         "commit d5c1349",
@@ -571,20 +554,19 @@ class StoredFilesTest {
                 text -> text.replaceFirst("(.*\"hex\": \")(.{20})", "$1$2\",\"does\": []}\n$1")
                         .replace("\"steps\": 9", "\"steps\": 10"));
 
-        shell.run("replay", FIRST + "/pair.rec").assertSays(ExitCode.DIVERGED, "receives 3 3", "verdict pass");
+        run("replay", FIRST + "/pair.rec").assertSays(ExitCode.DIVERGED, "receives 3 3", "verdict pass");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/three", "/pair.rec"})
     void ofTheFirstReleaseAreComparedAndExported(String name) {
-        shell.run("diff", FIRST + name, SECOND + name).assertSays(ExitCode.DIVERGED, "cannot be repeated bit for bit");
-        shell.run("export", FIRST + name, "--format", "mermaid")
-                .assertSays(ExitCode.OK, "Coordinator", "commit d5c1349");
+        run("diff", FIRST + name, SECOND + name).assertSays(ExitCode.DIVERGED, "cannot be repeated bit for bit");
+        run("export", FIRST + name, "--format", "mermaid").assertSays(ExitCode.OK, "Coordinator", "commit d5c1349");
     }
 
     @Test
     void ofTheFirstReleaseAreNeitherAcceptedNorRejected() {
-        shell.run("replay", FIRST + "/three", SECOND + "/three", "now", "--against", FIRST + "/three.yaml")
+        run("replay", FIRST + "/three", SECOND + "/three", "now", "--against", FIRST + "/three.yaml")
                 .assertSays(ExitCode.DIVERGED, "2 of 3 records accepted, 1 not verifiable by this version");
     }
 
@@ -597,7 +579,7 @@ class StoredFilesTest {
                         .replace("    \"messages.bytes\": 254,\n", "")
                         .replace("worst case", "at most")));
 
-        shell.run("replay", SECOND + "/three", "--against", TASK).assertSays(ExitCode.OK, "1 of 1 records accepted");
+        run("replay", SECOND + "/three", "--against", TASK).assertSays(ExitCode.OK, "1 of 1 records accepted");
     }
 
     @ParameterizedTest
@@ -608,26 +590,26 @@ class StoredFilesTest {
                 text -> hashedAgain(text.replaceFirst("\"dsim\": \".*\"", "\"dsim\": \"" + version + "\"")
                         .replace("\"messages.sent\": 19", "\"messages.sent\": 9")));
 
-        shell.run("replay", "now", "--against", TASK).assertSays(ExitCode.DIVERGED, "0 of 1 records accepted");
+        run("replay", "now", "--against", TASK).assertSays(ExitCode.DIVERGED, "0 of 1 records accepted");
     }
 
     @Test
     void areAcceptedIfAShippedScenarioWasWrittenDifferentlyButHasTheSameEvents() throws IOException {
-        shell.run("run", "gcd-greetings", "--set", "nodes.g.params.listed=[m1,m2,late,silent,dead]", "--out", "same");
-        shell.run("run", "gcd-greetings", "--set", "nodes.g.params.listed=[m1,late,silent,dead]", "--out", "other");
+        run("run", "gcd-greetings", "--set", "nodes.g.params.listed=[m1,m2,late,silent,dead]", "--out", "same");
+        run("run", "gcd-greetings", "--set", "nodes.g.params.listed=[m1,late,silent,dead]", "--out", "other");
         for (String file : List.of("same/run.json", "other/run.json")) {
             edit(file, text -> hashedAgain(text.replaceFirst("\"dsim\": \".*\"", "\"dsim\": \"0.6.0\"")));
         }
 
-        shell.run("replay", "same", "--against", "gcd-greetings").assertSays(ExitCode.OK);
-        shell.run("replay", "other", "--against", "gcd-greetings").assertSays(ExitCode.FAILED);
+        run("replay", "same", "--against", "gcd-greetings").assertSays(ExitCode.OK);
+        run("replay", "other", "--against", "gcd-greetings").assertSays(ExitCode.FAILED);
     }
 
     @Test
     void ofThisBuildAreModifiedAlsoWithANewHash() throws IOException {
         edit("now/run.json", text -> hashedAgain(text.replace("\"messages.sent\": 19", "\"messages.sent\": 9")));
 
-        shell.run("replay", "now").assertSays(ExitCode.USAGE, "'metrics': the record was modified");
+        run("replay", "now").assertSays(ExitCode.USAGE, "'metrics': the record was modified");
     }
 
     @ParameterizedTest
@@ -643,7 +625,7 @@ class StoredFilesTest {
     void areRefusedWithTheCause(String file, String before, String after, String cause) throws IOException {
         edit(file, text -> text.replace(before, after));
 
-        shell.run("replay", file).assertSays(ExitCode.USAGE, cause);
+        run("replay", file).assertSays(ExitCode.USAGE, cause);
     }
 
     static List<UnaryOperator<String>> editors() {
@@ -665,7 +647,7 @@ class StoredFilesTest {
             edit(file, editor);
             String edited = read(file);
 
-            Shell.Said said = shell.run("replay", file);
+            Shell.Said said = run("replay", file);
 
             said.assertSays(ExitCode.OK, "identical: ");
             assertFalse(said.out().contains("truncated"), said.out());
@@ -678,7 +660,7 @@ class StoredFilesTest {
     void areKeptByARunIntoTheirDirectory(String release, int exitCode, String says) throws IOException {
         String before = read(release + "/three/run.json");
 
-        shell.run("run", TASK, "--out", release + "/three").assertSays(exitCode, says);
+        run("run", TASK, "--out", release + "/three").assertSays(exitCode, says);
 
         assertEquals(before, read(release + "/three/run.json"));
     }
@@ -690,13 +672,13 @@ class StoredFilesTest {
         Files.writeString(
                 Files.createDirectory(directory.resolve("dsim-sweeps")).resolve("three.jsonl"), journal);
 
-        shell.run("sweep", TASK, "--seeds", "1..2", "--fresh")
+        run("sweep", TASK, "--seeds", "1..2", "--fresh")
                 .assertSays(
                         ExitCode.OK,
                         "three.jsonl has 3 runs of another build (dsim 0.1.0, commit " + release + ") and is kept");
 
-        shell.run("sweep", TASK, "--seeds", "1..4").assertSays(ExitCode.OK, "2 of 4 runs are reused");
-        shell.run("replay", "dsim-sweeps/three.jsonl").assertSays(ExitCode.DIVERGED, "Journal of 3 runs", "3 PASS 99");
+        run("sweep", TASK, "--seeds", "1..4").assertSays(ExitCode.OK, "2 of 4 runs are reused");
+        run("replay", "dsim-sweeps/three.jsonl").assertSays(ExitCode.DIVERGED, "Journal of 3 runs", "3 PASS 99");
         assertEquals(journal, read("dsim-sweeps/three.jsonl"));
     }
 
@@ -704,7 +686,7 @@ class StoredFilesTest {
     void ofRunsStartedTogetherAreAllKept() throws Exception {
         List<Callable<Shell.Said>> runs = IntStream.rangeClosed(1, 32)
                 .<Callable<Shell.Said>>mapToObj(
-                        millis -> () -> shell.run("run", TASK, "--set", "network.latency=" + millis + "ms", "--json"))
+                        millis -> () -> run("run", TASK, "--set", "network.latency=" + millis + "ms", "--json"))
                 .toList();
         ExecutorService threads = Executors.newFixedThreadPool(runs.size());
 
@@ -720,7 +702,7 @@ class StoredFilesTest {
     }
 
     private String read(String file) throws IOException {
-        return Files.readString(directory.resolve(file));
+        return Files.readString(provide(file));
     }
 
     private void edit(String file, UnaryOperator<String> change) throws IOException {
