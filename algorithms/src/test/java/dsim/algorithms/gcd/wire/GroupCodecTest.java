@@ -255,6 +255,29 @@ class GroupCodecTest {
         assertEquals(new InvalidRequest(new Reply(answer, true)), heard(gcd(Lab.TWO), request));
     }
 
+    /** Lab 1 sends the bare verb, and lab 2 adds an identity and an address. */
+    @ParameterizedTest
+    @CsvSource({"1, true, false", "2, false, true", "both, true, true"})
+    void answersOnlyTheRequestsOfItsLab(String word, boolean lists, boolean joins) throws MalformedMessageException {
+        Lab lab = word.equals("1") ? Lab.ONE : word.equals("2") ? Lab.TWO : Lab.BOTH;
+
+        assertEquals(lists, heard(gcd(lab), "564a4f494e0a70300a2e").equals(new ListRequest()));
+        assertEquals(joins, heard(gcd(lab), JOIN).equals(new Join(A, AT_A)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCAL, false", "ANY, true"})
+    void listsMembersOnOtherHostsOnlyIfConfigured(Hosts hosts, boolean isListed) throws MalformedMessageException {
+        GcdServer.Config config =
+                new GcdServer.Config(Lab.TWO, hosts, Optional.empty(), Formats.published(Dialect.F22, 4));
+        Join join = new Join(A, Address.of("192.0.2.7", 50001));
+
+        assertEquals(
+                isListed,
+                heard(GroupTransport.gcd(config).codec(SELF), said(Dialect.F22, join))
+                        .equals(join));
+    }
+
     @Test
     void resolvesTheNamesOfTheLocalHost() throws MalformedMessageException {
         assertEquals(

@@ -1,6 +1,7 @@
 package dsim.algorithms.torrent.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.actor.Address;
@@ -19,6 +20,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The choice of pieces in a file whose 130 pieces fill more than two words of a set. Each piece is one block. */
@@ -84,6 +86,25 @@ class DownloadTest {
                         .boxed()
                         .toList(),
                 order.stream().sorted().toList());
+    }
+
+    /** Piece 64 is the rarest. Two neighbours of a random order rise half of the time, with a standard deviation of 3.3. */
+    @ParameterizedTest
+    @CsvSource({"IN_ORDER, 128, 0", "RANDOM, 64, 13"})
+    void ignoresRarityUnlessItTakesTheRarest(Selection selection, int rises, int tolerance) {
+        Download download = download(selection, true, piece -> piece == 0);
+        PeerConnection seed = connect(download, piece -> true);
+        connect(download, piece -> piece != 64);
+
+        List<Integer> order = fetchAll(download, seed);
+
+        assertNotEquals(64, order.get(0));
+        assertEquals(
+                rises,
+                (double) IntStream.range(1, order.size())
+                        .filter(i -> order.get(i) > order.get(i - 1))
+                        .count(),
+                tolerance);
     }
 
     @Test

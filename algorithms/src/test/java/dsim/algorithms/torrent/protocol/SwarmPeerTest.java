@@ -266,6 +266,30 @@ class SwarmPeerTest {
         assertEquals(1, sentTo(A).size());
     }
 
+    @ParameterizedTest
+    @CsvSource({"ALL, true", "LACKING, false"})
+    void tellsAPeerOfAPieceThatItHasOnlyIfConfigured(PeerConfig.HaveTo haveTo, boolean isTold) {
+        SwarmPeer teller =
+                new SwarmPeer(Peers.with(Selection.RAREST, false, true, Optional.empty(), haveTo), TORRENT, context);
+        teller.onStart();
+        teller.onMessage(Storage.ADDRESS, new Opened(ByteString.ofHex("00")));
+        teller.onMessage(B, handshake(B));
+        teller.onMessage(A, handshake(A));
+        teller.onMessage(A, new Have(2));
+        teller.onMessage(A, new Unchoke());
+        teller.onMessage(A, new Piece(2, 0, blob(100)));
+        context.take();
+
+        teller.onMessage(Storage.ADDRESS, new PieceStored(2, true));
+
+        assertEquals(
+                isTold ? List.of(B, A) : List.of(B),
+                context.take(Sent.class).stream()
+                        .filter(sent -> sent.message().equals(new Have(2)))
+                        .map(Sent::to)
+                        .toList());
+    }
+
     /** rtorrent and ctorrent hang up at a second bitfield. */
     @Test
     void canReportItsLastPieceWithoutABitfield() {
