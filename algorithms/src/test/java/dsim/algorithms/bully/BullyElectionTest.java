@@ -3,10 +3,12 @@ package dsim.algorithms.bully;
 import static dsim.algorithms.election.Processes.USUAL;
 import static dsim.algorithms.election.Processes.electorate;
 import static dsim.algorithms.election.Processes.p;
+import static dsim.algorithms.election.Processes.startingAfter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Context;
@@ -30,6 +32,7 @@ import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.algorithms.election.protocol.Member;
 import dsim.algorithms.election.protocol.ProcessId;
+import dsim.algorithms.election.protocol.Strangers.IdentitiesDiffer;
 import dsim.codec.Transport;
 import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect;
@@ -563,5 +566,25 @@ class BullyElectionTest {
         node.onMessage(p(1), new StartElection());
         node.onMessage(p(4), new Ok());
         assertEquals(Map.of(Timer.ANSWER_TIMEOUT, ANSWER), context.timers());
+    }
+
+    /** Garcia-Molina: a node that comes up holds an election. It cannot know whether the highest node has started yet. */
+    @Test
+    void electsIfItAndTheHighestNodeStartLate() {
+        new BullyElection(THREE, startingAfter(0, 0, 5, 0, 9), config(InitialLeader.HIGHEST), context).onStart();
+
+        assertEquals(List.of(new Sent(p(4), new Election()), new Sent(p(5), new Election())), context.take(Sent.class));
+    }
+
+    @Test
+    void followsNoUnknownLeaderThatAnotherProcessAnnounces() {
+        startFollowingFive();
+        context.addOtherProcesses();
+
+        node.onMessage(p(4), new Coordinator(ProcessId.of(9)));
+
+        assertEquals(
+                List.of(new Noted(new IdentitiesDiffer(p(4), ImmutableList.of(ProcessId.of(9))))),
+                context.take(Noted.class));
     }
 }

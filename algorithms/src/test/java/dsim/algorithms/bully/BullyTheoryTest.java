@@ -137,6 +137,7 @@ class BullyTheoryTest {
                 () -> assertThrows(IllegalArgumentException.class, () -> BullyTheory.coordinatorCrashed(1, 1)),
                 () -> assertThrows(IllegalArgumentException.class, () -> BullyTheory.coordinatorCrashed(5, 5)),
                 () -> assertThrows(IllegalArgumentException.class, () -> BullyTheory.coordinatorCrashed(5, 0)),
+                () -> assertThrows(IllegalArgumentException.class, () -> BullyTheory.coordinatorCrashedMean(1)),
                 () -> assertThrows(IllegalArgumentException.class, () -> BullyTheory.falseAlarm(5, 6)));
     }
 

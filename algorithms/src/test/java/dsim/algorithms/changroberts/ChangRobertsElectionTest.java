@@ -3,6 +3,7 @@ package dsim.algorithms.changroberts;
 import static dsim.algorithms.election.Processes.USUAL;
 import static dsim.algorithms.election.Processes.p;
 import static dsim.algorithms.election.Processes.ring;
+import static dsim.algorithms.election.Processes.startingAfter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -156,5 +157,42 @@ class ChangRobertsElectionTest {
                 IllegalArgumentException.class,
                 () -> ChangRobertsElection.factory(RING, config(InitialLeader.NONE))
                         .create(stranger));
+    }
+
+    /** The algorithm assumes a whole ring, so an election before the last start would be lost. */
+    @Test
+    void onlyTheLastOfTheLatecomersElects() {
+        Electorate late = startingAfter(0, 5, 9);
+        RecordingContext<ChangRobertsMessage, Void> second = new RecordingContext<>(p(2));
+        RecordingContext<ChangRobertsMessage, Void> last = new RecordingContext<>(p(3));
+
+        new ChangRobertsElection(ProcessId.of(2), late, config(InitialLeader.HIGHEST), second).onStart();
+        new ChangRobertsElection(THREE, late, config(InitialLeader.HIGHEST), last).onStart();
+
+        assertEquals(List.of(), second.take(Sent.class));
+        assertEquals(List.of(new Sent(p(1), new Election(THREE))), last.take(Sent.class));
+    }
+
+    @Test
+    void stopsLeadingWhenAHigherCandidatePasses() {
+        startFollowingFive();
+        node.onMessage(p(3), new Election(THREE));
+        context.take();
+
+        node.onMessage(p(3), new Election(FIVE));
+
+        assertEquals(List.of(new Noted(new ElectionStarted()), new Sent(p(2), new Election(FIVE))), context.take());
+    }
+
+    /** An id that no node has would never return to its owner, and so would circle for ever. */
+    @Test
+    void forwardsNoUnknownIdOfAnotherProcess() {
+        startFollowingFive();
+        context.addOtherProcesses();
+
+        node.onMessage(p(3), new Election(ProcessId.of(9)));
+        node.onMessage(p(3), new Coordinator(ProcessId.of(9)));
+
+        assertEquals(List.of(), context.take(Sent.class));
     }
 }

@@ -1,13 +1,17 @@
 package dsim.algorithms.election;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
+import dsim.algorithm.GroupContext;
 import dsim.algorithms.election.protocol.ElectionOptions;
 import dsim.algorithms.election.protocol.Electorate;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.Member;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.codec.Transport;
+import dsim.random.Seed;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -52,5 +56,20 @@ public final class Processes {
             members.add(new Member(ProcessId.of(id), p(k++)));
         }
         return Electorate.of(IdOrder.LARGEST, members.build());
+    }
+
+    /** The processes 1 to n, each of which starts this many seconds after the beginning. */
+    public static Electorate startingAfter(int... seconds) {
+        ElectionOptions options = new ElectionOptions(
+                true, IdOrder.LARGEST, Transport.Kind.DATAGRAM, false, Optional.of(Duration.ofSeconds(1)));
+        return Electorate.of(
+                options,
+                new GroupContext<>(
+                        "p",
+                        options,
+                        ImmutableMap.of("p", upTo(seconds.length)),
+                        ImmutableMap.of(),
+                        Seed.of(1),
+                        IntStream.of(seconds).mapToObj(Duration::ofSeconds).toList()));
     }
 }

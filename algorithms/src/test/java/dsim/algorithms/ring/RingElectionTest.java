@@ -3,12 +3,14 @@ package dsim.algorithms.ring;
 import static dsim.algorithms.election.Processes.USUAL;
 import static dsim.algorithms.election.Processes.electorate;
 import static dsim.algorithms.election.Processes.p;
+import static dsim.algorithms.election.Processes.startingAfter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
@@ -24,6 +26,7 @@ import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.ring.RingElection.Timer;
 import dsim.algorithms.ring.RingElection.Timer.AckTimeout;
 import dsim.algorithms.ring.RingElection.Timer.CoordinatorTimeout;
+import dsim.algorithms.ring.RingElection.Timer.LookAgain;
 import dsim.algorithms.ring.RingElection.Timer.NextProbe;
 import dsim.algorithms.ring.RingElection.Timer.ProbeTimeout;
 import dsim.algorithms.ring.RingMessage.Ack;
@@ -46,6 +49,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One node of a ring alone: the third of five. */
@@ -508,5 +512,157 @@ class RingElectionTest {
         node.onMessage(p(2), new Coordinator(OF_ONE.announcement(), ids(1, 9, 2, 3)));
 
         assertEquals(List.of(), context.take(Sent.class));
+    }
+
+    /** Laps may overtake each other. Node 5 has won after this node's vote, so the older lap's winner is out of date. */
+    @Test
+    void electsAgainIfAnOlderLapAnnouncesALowerWinner() {
+        startFollowingFive();
+        node.onMessage(p(2), new Election(OF_ONE, ids(1, 2)));
+        node.onMessage(p(2), new Coordinator(new Lap(ProcessId.of(2), 2), ids(2, 3, 4, 5, 1)));
+        context.take();
+
+        node.onMessage(p(2), new Coordinator(OF_ONE.announcement(), ids(1, 2, 3, 4)));
+
+        assertEquals(
+                List.of(new Noted(new LeaderLost(FIVE)), new Noted(new ElectionStarted())), context.take(Noted.class));
+    }
+
+    @Test
+    void electsIfItAndTheHighestNodeStartLate() {
+        new RingElection(THREE, startingAfter(0, 0, 5, 0, 9), config(InitialLeader.HIGHEST), context).onStart();
+
+        assertEquals(List.of(new Sent(p(4), new Election(OWN, ids(3)))), context.take(Sent.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 5", "NO_SKIP, 4"})
+    void skipsASilentNodeInTheSecondLapOnlyWithoutTheBug(Ring.Config.Bug bug, int lastReceiver) {
+        node = new RingElection(
+                THREE,
+                electorate(5),
+                new Ring.Config(
+                        ANSWER,
+                        COORDINATOR,
+                        Optional.empty(),
+                        InitialLeader.HIGHEST,
+                        USUAL,
+                        bug,
+                        /* looksAgain= */ true),
+                context);
+        startFollowingFive();
+        Lap announcing = OF_ONE.announcement();
+        Lap collecting = new Lap(ProcessId.of(2), 1);
+
+        node.onMessage(p(2), new Coordinator(announcing, ids(1, 2, 3, 4, 5)));
+        node.onTimer(context.runOut(new AckTimeout(announcing)));
+        assertEquals(p(lastReceiver), lastReceiverOf(Coordinator.class));
+
+        node.onMessage(p(2), new Election(collecting, ids(2)));
+        node.onTimer(context.runOut(new AckTimeout(collecting)));
+        assertEquals(p(5), lastReceiverOf(Election.class));
+    }
+
+    private Address lastReceiverOf(Class<? extends RingMessage> type) {
+        return Iterables.getLast(Iterables.filter(context.take(Sent.class), sent -> type.isInstance(sent.message())))
+                .to();
+    }
+
+    /** The process has started after the election, and does not elect by itself. */
+    private void startWithoutALeader() {
+        ElectionOptions quiet =
+                new ElectionOptions(false, IdOrder.LARGEST, Transport.Kind.DATAGRAM, false, Optional.empty());
+        node = new RingElection(
+                THREE,
+                electorate(5),
+                new Ring.Config(
+                        ANSWER,
+                        COORDINATOR,
+                        Optional.of(PROBE),
+                        InitialLeader.NONE,
+                        quiet,
+                        Ring.Config.Bug.NONE,
+                        /* looksAgain= */ true),
+                context);
+        context.addOtherProcesses();
+        node.onStart();
+        context.take();
+    }
+
+    @Test
+    void asksForTheLeaderAgainUntilItHearsAnAnnouncement() {
+        startWithoutALeader();
+
+        node.onTimer(context.runOut(new LookAgain()));
+        assertEquals(Stream.of(1, 2, 4, 5).map(k -> new Sent(p(k), new Probe())).toList(), context.take(Sent.class));
+
+        node.onMessage(p(2), new Coordinator(OF_ONE.announcement(), ids(1, 2, 3, 4, 5)));
+        context.take();
+        node.onTimer(context.runOut(new LookAgain()));
+        assertEquals(List.of(), context.take());
+    }
+
+    @Test
+    void doesNotAskForTheLeaderDuringItsOwnElection() {
+        startWithoutALeader();
+        node.onMessage(p(1), new StartElection());
+        context.take();
+
+        node.onTimer(context.runOut(new LookAgain()));
+
+        assertEquals(List.of(), context.take());
+    }
+
+    @Test
+    void followsNoProcessWithOtherIdentitiesThatClaimsToLead() {
+        startWithoutALeader();
+        node.onMessage(p(5), new Election(new Lap(ProcessId.of(9), 1), ids(9)));
+        context.take();
+
+        node.onMessage(p(5), new ProbeAnswer());
+        assertEquals(List.of(), context.take());
+
+        node.onMessage(p(4), new ProbeAnswer());
+        assertEquals(List.of(new Noted(new AcceptedLeader(ProcessId.of(4)))), context.take(Noted.class));
+    }
+
+    @Test
+    void answersNoProbeOfAnUnlistedProcess() {
+        startLeading();
+        context.addOtherProcesses();
+
+        node.onMessage(p(9), new Probe());
+
+        assertEquals(List.of(), context.take());
+    }
+
+    /** The other process notices its mistake only if a lap shows it the right identities. */
+    @Test
+    void electsAsTheLeaderWhenAProcessUsesOtherIdentities() {
+        startLeading();
+        context.addOtherProcesses();
+
+        node.onMessage(p(2), new Election(new Lap(ProcessId.of(9), 1), ids(9)));
+
+        assertEquals(List.of(new Sent(p(4), new Election(OWN, ids(3)))), context.take(Sent.class));
+    }
+
+    /** Otherwise a process with the opposite order would take this node for a dead leader, and elect for ever. */
+    @Test
+    void answersTheProbesOfAProcessWithTheOppositeOrder() {
+        RecordingContext<RingMessage, Timer> other = new RecordingContext<>(p(1));
+        other.setProcessBase(1000);
+        context.setProcessBase(2000);
+        new RingElection(FIVE, electorate(IdOrder.SMALLEST, 5), config(InitialLeader.HIGHEST), other).onStart();
+        startFollowingFive();
+        other.take(Sent.class).stream()
+                .filter(sent -> sent.to().equals(p(3)))
+                .forEach(sent -> node.onMessage(p(1), (RingMessage) sent.message()));
+        context.take();
+
+        node.onMessage(p(1), new Probe());
+        node.onMessage(p(2), new Probe());
+
+        assertEquals(List.of(new Sent(p(1), new ProbeAnswer())), context.take(Sent.class));
     }
 }

@@ -26,6 +26,8 @@ import org.jgrapht.alg.shortestpath.NegativeCycleDetectedException;
 import org.jgrapht.graph.DefaultWeightedEdge;
 import org.jgrapht.graph.SimpleDirectedWeightedGraph;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BellmanFordTest {
 
@@ -100,5 +102,45 @@ class BellmanFordTest {
                 ((Table) new BellmanFordTables(work).sections().get(1))
                         .columns()
                         .size());
+    }
+
+    /**
+     * A triangle doubles the money at each step. Every further currency is quoted against the triangle's first currency, which
+     * adds two exchanges.
+     */
+    private static BellmanFordWork workOnATriangleAmong(int currencies) {
+        QuoteBoard board = new QuoteBoard(QuoteBoardTest.RULES, ArbitrageConfig.Search.BELLMAN_FORD);
+        for (int i = 0; i < 3; i++) {
+            board.put(new Quote(0, new Currency(i), new Currency((i + 1) % 3), 2), 0);
+        }
+        for (int i = 3; i < currencies; i++) {
+            board.put(new Quote(0, new Currency(0), new Currency(i), 1), 0);
+        }
+        board.update(0);
+        return board.firstWork().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 8, 4", "10, 20, 7", "11, 3, 7"})
+    void showsAllOfASmallGraphAndElseTheCycle(int currencies, int shownExchanges, int shownCurrencies) {
+        BellmanFordWork work = workOnATriangleAmong(currencies);
+
+        assertEquals(2 * currencies, work.edgeCount());
+        assertEquals(shownExchanges, work.exchanges().size());
+        assertEquals(shownCurrencies, work.currencies().size());
+        assertTrue(Lists.transform(work.exchanges(), BellmanFordWork.Exchange::step)
+                .containsAll(work.cycle().steps()));
+    }
+
+    /** Each round goes round the triangle once, which lowers the first currency by 3 log 2. */
+    @Test
+    void showsTheDistancesThatAStudentWouldCompute() {
+        BellmanFordWork work = workOnATriangleAmong(3);
+
+        assertEquals(
+                List.of(List.of(-3L, -1L, -2L), List.of(-6L, -4L, -5L)),
+                Lists.transform(
+                        work.rounds(),
+                        round -> Lists.transform(round.distances(), distance -> Math.round(distance / Math.log(2)))));
     }
 }
