@@ -40,6 +40,15 @@ class GroupAnswerTest {
     }
 
     @Test
+    void doesNotTrustAnOkBecauseAnyMemberMaySendIt() {
+        followHighAfterAnnouncementOf(Optional.empty());
+
+        on(Kind.DELIVER, "high", new GroupMessage.Ok(Optional.empty(), ImmutableMap.of(), Optional.empty()));
+
+        assertTrue(group.isLeaderGuessed());
+    }
+
+    @Test
     void trustsAnAnnouncementThatNamesTheLeader() {
         followHighAfterAnnouncementOf(Optional.of(HIGH));
 
