@@ -98,6 +98,7 @@ public final class LiveMessages {
     TraceEvent resolve(TraceEvent event) {
         Connection connection = new Connection(event.node(), event.peer());
         Address peer = callers.getOrDefault(connection, event.peer());
+        Address node = event.node();
         Sent sent = new Sent(event.message(), event.node(), event.subject(), !isNode(event.peer()));
         switch (event.kind()) {
             case START -> {
@@ -119,6 +120,8 @@ public final class LiveMessages {
                 }
             }
             case DROP -> {
+                // The node of a drop is the sender, which the receiver may know only by its temporary port.
+                node = isNode(node) ? node : callers.getOrDefault(new Connection(event.peer(), node), node);
                 if (lastSent.from().equals(sent.from()) && lastSent.message().equals(sent.message())) {
                     sent = lastSent;
                     underWayTo(peer).remove(sent);
@@ -135,7 +138,7 @@ public final class LiveMessages {
             case CLOSE -> endCall(new Connection(event.node(), (Address) event.subject()));
             default -> {}
         }
-        return with(event, peer, sent);
+        return with(event, node, peer, sent);
     }
 
     private void endCall(Connection call) {
@@ -192,12 +195,12 @@ public final class LiveMessages {
         return found;
     }
 
-    private static TraceEvent with(TraceEvent event, Address peer, Sent sent) {
+    private static TraceEvent with(TraceEvent event, Address node, Address peer, Sent sent) {
         return event.copy()
                 .set(
                         event.kind(),
                         event.timeNanos(),
-                        event.node(),
+                        node,
                         peer,
                         sent.message(),
                         sent.id(),

@@ -172,6 +172,16 @@ class LiveMessagesTest {
     }
 
     @Test
+    void drawsDroppedBytesFromTheCallerInsteadOfItsPort() {
+        on(Kind.SEND, P1, P3, new Ping(1, P1));
+        on(Kind.DELIVER, P3, PORT, new Ping(1, P1));
+        on(Kind.DROP, PORT, P3, "bytes after the hang-up");
+
+        assertEquals(List.of("p1", "p2", "p3"), recorder.places);
+        assertEquals(List.of("p1>p3"), arrows(Kind.DROP));
+    }
+
+    @Test
     void keepsAServerThatSendsTheSameAsALocalNode() {
         on(Kind.SEND, P3, PORT, new Ping(1, P3));
         on(Kind.SEND, P1, P3, new Ping(2, P1));
