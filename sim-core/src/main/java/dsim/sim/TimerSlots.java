@@ -37,7 +37,7 @@ final class TimerSlots {
         return FIRST + index;
     }
 
-    void release(int slot) {
+    private void release(int slot) {
         if (freeCount == free.length) {
             free = Arrays.copyOf(free, freeCount + (freeCount >> 1));
         }
@@ -58,16 +58,25 @@ final class TimerSlots {
      */
     long due(int slot) {
         ScheduledTimer timer = get(slot);
-        if (timer.slot != slot) {
-            release(slot);
+        if (releaseIfCancelled(slot)) {
             return ScheduledTimer.NEVER;
-        }
-        if (timer.due == ScheduledTimer.NEVER) {
-            remove(timer);
         } else if (timer.queuedAt != timer.due) {
             timer.queuedAt = timer.due;
         }
         return timer.due;
+    }
+
+    /** Frees a slot if its timer was cancelled or has another event by now. Returns whether the slot is free. */
+    boolean releaseIfCancelled(int slot) {
+        ScheduledTimer timer = get(slot);
+        if (timer.slot != slot) {
+            release(slot);
+            return true;
+        } else if (timer.due == ScheduledTimer.NEVER) {
+            remove(timer);
+            return true;
+        }
+        return false;
     }
 
     /** Removes a timer that is not set any more from here and from its node. */

@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.run.BrokenRecordException;
@@ -30,6 +31,11 @@ class RecordsAfterUpgradeTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases");
 
+    /** The records whose verdict was wrong, each with the exit code of the corrected verdict. */
+    private static final ImmutableMap<Path, Integer> CORRECTED = ImmutableMap.of(
+            Path.of("0.19.0/files/machine-leads"), ExitCode.OK,
+            Path.of("0.19.0/files/cancelled-timer"), ExitCode.FAILED);
+
     @TempDir
     private Path directory;
 
@@ -49,7 +55,7 @@ class RecordsAfterUpgradeTest {
         StoredRecord stored = copy(record);
 
         int ofVerdict = "fail".equals(stored.fields().get("verdict")) ? ExitCode.FAILED : ExitCode.OK;
-        assertExitCodeOrACorrection(ofVerdict, run(stored), stored);
+        assertExitCodeOrACorrection(CORRECTED.getOrDefault(record, ofVerdict), run(stored), stored);
 
         assertEquals(stored.text(), Files.readString(directory.resolve("saved/run.json")));
         assertEquals(
@@ -64,7 +70,7 @@ class RecordsAfterUpgradeTest {
         Shell.Said said = Shell.in(directory).run("replay", "saved", "--run-programs", "--against", scenario(stored));
 
         if (stored.changes().orElseThrow().values().isEmpty()) {
-            assertExitCodeOrACorrection(ExitCode.OK, said, stored);
+            assertExitCodeOrACorrection(CORRECTED.getOrDefault(record, ExitCode.OK), said, stored);
         } else {
             assertEquals(ExitCode.FAILED, said.exitCode(), said.out());
         }

@@ -173,8 +173,9 @@ final class LeaderReadings implements RoleTracker, StateSink {
                         && byClaims.claimants().isEmpty());
     }
 
-    private static String mayBeOwnId(Address winner, String id) {
-        return winner.host() + " said that it leads, and then named " + id + ", which may be its own id";
+    private String mayBeOwnId(Address winner, String id) {
+        return winner.host() + " said that it leads, and then named " + byClaims.written(id)
+                + ", which may be its own id";
     }
 
     /** Whether an id is neither a known node's nor an address. */
@@ -218,8 +219,8 @@ final class LeaderReadings implements RoleTracker, StateSink {
     private void onNameOfLeader(String name, Address leader) {
         String first = firstNames.computeIfAbsent(leader, any -> name);
         if (!first.equals(name) && byNumbers.nodeOf(name).isEmpty()) {
-            hiddenLeader = Optional.of(
-                    leader.host() + " says that it leads, but its followers have named both " + first + " and " + name);
+            hiddenLeader = Optional.of(leader.host() + " says that it leads, but its followers have named both "
+                    + byClaims.written(first) + " and " + byClaims.written(name));
         }
     }
 
@@ -266,7 +267,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
     }
 
     private String mayBe(Address follower, String id, Address leader) {
-        return follower.host() + " follows " + id + ", which may be the leader " + leader.host()
+        return byClaims.follows(follower, id) + ", which may be the leader " + leader.host()
                 + ownerOf(id).map(owner -> " or " + owner.host()).orElse("");
     }
 
@@ -313,7 +314,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         return byClaims.sharedName(/* silentMax= */ claiming.isEmpty() ? 1 : 0)
                 .filter(name ->
                         !withoutId.isEmpty() && byNumbers.claimants().isEmpty() && isUnplaced(name) && !isPort(name))
-                .map(name -> "the nodes follow " + name + ", but no rule has given a node that 'id'");
+                .map(name -> "the nodes follow " + byClaims.written(name) + ", but no rule has given a node that 'id'");
     }
 
     /** A program may name its leader by a bare port. If no node has bound that port, the nodes follow nobody. */

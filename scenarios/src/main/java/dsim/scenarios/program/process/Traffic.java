@@ -57,8 +57,7 @@ final class Traffic implements PacketSink {
         this.readsWholeTexts =
                 nodes.stream().allMatch(node -> node.config().edition().has(Behaviour.WHOLE_LINES));
         for (ProgramNode node : nodes) {
-            if (node.config().has(WatchRule.Key.BEGIN)
-                    || node.config().watch().stream().anyMatch(rule -> rule.source() != WatchRule.Source.LINE)) {
+            if (node.config().readsMessages()) {
                 unread.put(node.name(), new ArrayDeque<>());
             }
         }

@@ -1,0 +1,9 @@
+stop: {at: 3s}
+nodes:
+  registry: {python: registry.py, host: "10.0.0.{n}", count: 3}
+  p:
+    python: "announce.py 10.0.0.{n} 10.0.0.1 10.0.0.2 10.0.0.3"
+    host: "10.0.0.{n}"
+    count: 3
+    watch: [{line: 'The leader is (\S+)', leader: $1}]
+expect: [{finally: leader-agreed}]
