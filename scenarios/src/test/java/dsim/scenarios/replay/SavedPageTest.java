@@ -13,6 +13,7 @@ import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
+import dsim.scenarios.yaml.ResourceLoader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -167,6 +168,7 @@ class SavedPageTest {
     @ValueSource(strings = {"replay pipe", "run pipe", "replay pipe --against ring"})
     void isReadFromAPipe(String command) throws IOException {
         dsim().json("run ring --html page.html");
+        write("page.html", read("page.html") + " ".repeat(ResourceLoader.MOST_BYTES)); // larger than any scenario
         write("events.jsonl", "{}\n");
         new ProcessBuilder("sh", "-c", "mkfifo pipe; echo; exec >/dev/null; cat page.html >pipe")
                 .directory(directory.toFile())
@@ -249,13 +251,14 @@ class SavedPageTest {
         dsim().run(command + " other.html").assertSays(ExitCode.USAGE, "contains no record");
     }
 
-    @Test
-    void containsNoRecordOfPrograms() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"run own.yaml", "run own.yaml --set nodes.p="})
+    void containsNoRecordOfPrograms(String run) throws IOException {
         PythonLab.assumePython();
         write("node.py", "print('hello')\n");
-        write("own.yaml", "stop: {at: 1s}\nnodes: {p: {python: node.py}}\n");
+        write("own.yaml", "stop: {at: 1s}\nnodes: {p: {python: node.py}, q: {run: bully, count: 2}}\n");
 
-        dsim().json("run own.yaml --out folder --html page.html");
+        dsim().json(run + " --out folder --html page.html");
         dsim().json("replay folder --run-programs --html again.html");
 
         for (String page : List.of("page.html", "again.html")) {

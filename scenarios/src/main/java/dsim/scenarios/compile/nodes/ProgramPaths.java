@@ -44,6 +44,11 @@ public final class ProgramPaths {
                 group -> ProgramFormat.languageOf(group).isPresent());
     }
 
+    /** Whether a scenario has a group of programs. The programs need not exist. */
+    public static boolean namesPrograms(Tree.Mapping scenario) {
+        return !groups(scenario).isEmpty();
+    }
+
     private static List<Place> all(Tree.Mapping scenario) {
         return Stream.concat(
                         groups(scenario).values().stream().map(group -> new Place(group, FOLDER)),
