@@ -42,7 +42,8 @@ record NewLab(Console console, Path name) {
         String lab = name.resolve("lab.yaml").toString();
         console.out().println(name + ": created. Draw its overlay, then measure it at several sizes:");
         console.out().println("  " + console.call().with("run", lab, "--html", "overlay.html"));
-        console.out().println("  " + console.call().with("sweep", lab, "--nodes", "10,20,40", "--seeds", "1..3"));
+        console.out()
+                .println("  " + console.call().with("measure", "alpha", lab, "--sizes", "10,20", "--seeds", "1..5"));
         return ExitCode.OK;
     }
 }

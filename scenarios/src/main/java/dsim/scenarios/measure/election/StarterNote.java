@@ -43,7 +43,7 @@ public final class StarterNote {
         }
         Map.Entry<String, Optional<String>> first =
                 starters.entrySet().iterator().next();
-        String advice = plannedStarter(scenario).isPresent() ? " To keep one starter, use --starter." : "";
+        String advice = plannedStarter(scenario).isPresent() ? " To keep one starter, name a node with --starter." : "";
         return starters.entrySet().stream()
                 .filter(row -> !row.getValue().equals(first.getValue()))
                 .findFirst()

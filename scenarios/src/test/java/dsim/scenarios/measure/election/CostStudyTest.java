@@ -214,7 +214,7 @@ class CostStudyTest {
         JsonNode ring = study("ring --sizes 8 --seeds 1");
 
         assertEquals(0.15, ring.at("/sizes/0/seconds").asDouble());
-        assertTrue(ring.toString().contains("0.12 times the ring's"));
+        assertTrue(ring.toString().contains("0.12 times the ring's worst case, in which all nodes start"));
         assertFalse(ring.toString().contains("--crash"));
         assertFalse(study("gcd-seven-join --seeds 1").toString().contains("worst case"));
     }

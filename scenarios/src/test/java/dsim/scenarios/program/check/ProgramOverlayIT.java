@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -158,6 +159,31 @@ class ProgramOverlayIT {
 
         assertEquals("pass", report.get("verdict").asString());
         assertEquals(53, report.at("/crashReports/0/at").asDouble() / 1e9, 0.1);
+    }
+
+    @Test
+    @Tag("proof")
+    void theExampleAdvisesAStudyThatGivesIntervals() {
+        String advice = lab.dsim("new python lab --example gossip").out().strip();
+
+        Shell.Said study = lab.dsim(advice.substring(advice.lastIndexOf("dsim ") + "dsim ".length()) + " --json");
+
+        JsonNode overlays = JsonMapper.shared().readTree(study.out()).required("overlays");
+        assertEquals(
+                2,
+                overlays.valueStream()
+                        .filter(row -> row.hasNonNull("alphaQuotedLow"))
+                        .count());
+    }
+
+    @Test
+    void theStudyRepeatsTheWarningOnALinkRuleThatMatchedNothing() throws IOException {
+        peers(3, "print('linked to', n % 3 + 1)", "", "");
+        lab.dsim("measure alpha s.yaml --seeds 1..2")
+                .assertSays(ExitCode.OK, "in 2 of 2 runs", "'^add (.*)' matched no line");
+
+        peers(3, "print('add', n % 3 + 1)", "", "");
+        assertEquals(-1, lab.dsim("measure alpha s.yaml --seeds 1..2").out().indexOf("watch rule"));
     }
 
     @Test
