@@ -1,9 +1,9 @@
 package dsim.reports.print;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.document.Column;
 import dsim.document.Document;
-import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 
@@ -15,8 +15,8 @@ public final class MarkdownPrinter {
     /** The tables, each below its title. */
     public static String print(Document document) {
         StringBuilder text = new StringBuilder();
-        for (Section section : document.sections()) {
-            if (section instanceof Table table && !table.title().isEmpty()) {
+        for (Table table : Iterables.filter(document.sections(), Table.class)) {
+            if (!table.title().isEmpty() && !table.rows().isEmpty()) {
                 text.append(text.length() == 0 ? "" : "\n");
                 text.append(escaped(table.title())).append(":\n\n");
                 print(TextTablePrinter.shown(table), text);
@@ -42,6 +42,6 @@ public final class MarkdownPrinter {
     }
 
     private static String escaped(String words) {
-        return words.replaceAll("[\\\\`*_\\[\\]<>|#]", "\\\\$0");
+        return PlainText.escaped(words).replaceAll("[\\\\`*_\\[\\]<>|#&~$]", "\\\\$0");
     }
 }

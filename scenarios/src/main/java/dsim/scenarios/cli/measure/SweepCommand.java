@@ -122,8 +122,8 @@ public final class SweepCommand implements Callable<Integer> {
     @Mixin
     private ManyRunsOptions options = new ManyRunsOptions();
 
-    @Option(names = "--md", description = "Prints the tables as Markdown and nothing else.")
-    private boolean markdown;
+    @Mixin
+    private MarkdownOption markdown = new MarkdownOption();
 
     /** What is left untested at any point of the grid. */
     private Untested untested = Untested.NOTHING;
@@ -143,9 +143,7 @@ public final class SweepCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (options.files().isJson() && markdown) {
-            throw new UsageException("--json cannot be combined with --md");
-        }
+        markdown.check(options.files());
         options.check(console);
         until.ifPresent(text -> OptionValues.duration("--until", text));
         try (ProgressLine progress = ProgressLine.ticking(console, "runs")) {
@@ -335,7 +333,7 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     private void print(Document document, SweepResult result, Path path) {
-        if (markdown) {
+        if (markdown.isGiven()) {
             console.out().print(MarkdownPrinter.print(document));
         } else {
             options.files().print(console, document);
