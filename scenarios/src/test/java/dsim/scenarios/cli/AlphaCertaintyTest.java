@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** {@code measure alpha} gives a ± and fits the exact law only where they can be trusted. */
+/** {@code measure alpha} gives an interval and fits the exact law only where they can be trusted. */
 class AlphaCertaintyTest {
 
     @TempDir
@@ -33,10 +33,12 @@ class AlphaCertaintyTest {
         "gossip-lab --attach uniform --sizes 12 --messages 1 --seeds 1..2, false, true",
         "'--rules uniform --sizes 21,1001 --seeds 1..5', false, false"
     })
-    void printsAMarginFromFiveSeedsOnUnlessTheRowSaysNo(String study, boolean hasMargin, boolean advisesSeeds) {
+    void printsAnIntervalFromFiveSeedsOnExceptInTheTableBySize(
+            String study, boolean hasInterval, boolean advisesSeeds) {
         String text = measure(study + " --brief").replaceAll("[\\h\\s]+", " ");
 
-        assertEquals(hasMargin, Pattern.compile("± ?\\d").matcher(text).find(), text);
+        assertEquals(
+                hasInterval, Pattern.compile("± \\d|\\d to \\d").matcher(text).find(), text);
         assertEquals(advisesSeeds, text.contains("five seeds"), text);
     }
 
@@ -61,11 +63,20 @@ class AlphaCertaintyTest {
     }
 
     @Test
-    void showsTheExactLawInTheFirstChart() throws IOException {
+    void showsTheExactLawInBothChartsBySizeButNotInTheirJson() throws IOException {
         measure("--rules preferential --attractiveness 0 --sizes 12,1001 --seeds 1..5 --html a.html");
 
         String page = Files.readString(directory.resolve("a.html"));
-        assertTrue(page.substring(page.indexOf("<svg"), page.indexOf("</svg>")).contains("exact law"));
+        for (int chart :
+                List.of(page.indexOf("<svg"), page.indexOf("<svg", page.indexOf("More charts and tables</summary>")))) {
+            assertTrue(page.substring(chart, page.indexOf("</svg>", chart)).contains("exact law"));
+        }
+        assertEquals(
+                List.of("claim for top-half", "preferential, a = 0"),
+                new ObjectMapper()
+                        .readTree(directory.resolve("a.json"))
+                        .at("/alpha/series")
+                        .findValuesAsString("name"));
     }
 
     @ParameterizedTest

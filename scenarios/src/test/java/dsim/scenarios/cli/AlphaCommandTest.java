@@ -110,11 +110,11 @@ class AlphaCommandTest {
                 .replace('\u00a0', ' ');
 
         assertTrue(report.contains("""
-            α by the usual fit, Python's powerlaw.Fit(degrees): mean (standard deviation) of single overlays
-              rule                N = 4  N = 100
-              claim for top-half    4.8   2 to 3
-              top-half             8.40     9.08
+              rule      peers  discrete fit  usual fit  power law?
+              top-half      4             –       8.40  no: evenly spread
+              top-half    100             –       9.08  no: evenly spread
             """), report);
+        assertTrue(report.contains("4.8 with 4 peers"), report);
         assertTrue(report.contains("8.40 with 4 peers and 9.08"), report);
     }
 

@@ -262,14 +262,10 @@ class AnswerTest {
 
     /** No graph on four vertices gives 4.8; the half graph has no tail. */
     @Test
-    void setsTheClaimBesideTheNearestRule() {
+    void setsTheClaimBesideTheMeasuredValue() {
         Shell.in(directory)
-                .run("measure", "alpha", "--rules", "top-half,top-half-exclusive", "--sizes", "4", "--details")
-                .assertSays(
-                        ExitCode.OK,
-                        "needs more than 30 peers",
-                        "8.40 with 4 peers",
-                        "top-half-exclusive, with the usual fit: 4.64.");
+                .run("measure", "alpha", "--rules", "top-half", "--sizes", "4", "--brief")
+                .assertSays(ExitCode.OK, "needs more than 30 peers", "4.8 with 4 peers", "8.40 with 4 peers");
     }
 
     @Test
@@ -278,7 +274,7 @@ class AnswerTest {
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
                 .assertSays(
                         ExitCode.OK,
-                        "Preferential attachment builds a power law, with α = 2.76 ± 0.16 for 10,000 peers");
+                        "Preferential attachment builds a power law, with α = 3.00 ± 0.04 for 10,000 peers (exact law");
     }
 
     @Test

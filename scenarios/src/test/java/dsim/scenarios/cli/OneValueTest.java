@@ -110,18 +110,14 @@ class OneValueTest {
         String brief = run(command + " --brief");
         String details = run(command + " --details --html r.html --csv r.csv");
 
-        Matcher row = Pattern.compile("(\\*)? +\\d+ +((\\d+\\.\\d\\d)(?: ± (\\d+\\.\\d\\d))?) ")
+        Matcher row = Pattern.compile("(\\*)?(?: +\\d+)? {2,}((\\d+\\.\\d\\d)( ± \\S+| \\(\\S+ to \\S+\\))?) ")
                 .matcher(brief);
         assertTrue(row.find(), brief);
         JsonNode json = new ObjectMapper().readTree(read("r.json")).at("/overlays/0");
         assertEquals(Double.parseDouble(row.group(3)), json.path("alphaQuoted").asDouble(0), 0.0051);
         assertEquals(json.hasNonNull("alphaQuotedLow"), row.group(4) != null);
         if (row.group(4) != null) {
-            double alpha = json.get("alphaQuoted").asDouble();
-            double margin = Math.max(
-                    alpha - json.get("alphaQuotedLow").asDouble(),
-                    json.get("alphaQuotedHigh").asDouble() - alpha);
-            assertEquals(Math.max(margin, 0.01), Double.parseDouble(row.group(4)), 0.0051);
+            PrintedAlpha.in(row.group(2)).get(0).assertIs(json, "alphaQuoted");
         }
         assertEquals(
                 row.group(1) == null ? "discrete" : "usual",

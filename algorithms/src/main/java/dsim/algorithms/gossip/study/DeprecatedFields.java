@@ -45,7 +45,7 @@ final class DeprecatedFields {
                 fits.stream().filter(fit -> fit.theory().rule().isTopHalf()).toList();
         if (!topHalf.isEmpty()) {
             verdicts.add(verdict(hasPowerLaw(topHalf) ? "open" : "fails", "the claim that top-half gives a power law"));
-            boolean isHalfGraph = topHalf.stream().allMatch(DegreeFit::isHalfGraph);
+            boolean isHalfGraph = topHalf.stream().allMatch(fit -> fit.fits().isEven());
             verdicts.add(verdict(isHalfGraph ? "holds" : "fails", "the rule builds the half graph"));
         }
         Multimaps.index(fits, DegreeFit::theory).asMap().forEach((rule, own) -> {

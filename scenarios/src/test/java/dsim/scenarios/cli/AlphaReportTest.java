@@ -1,0 +1,123 @@
+package dsim.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsim.document.Numbers;
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The text of {@code measure alpha} begins with the best estimate, prints the computed intervals, and is short. */
+class AlphaReportTest {
+    private static final String PREFERENTIAL = "--rules preferential --attractiveness 0 --bootstrap 0 ";
+
+    private final Path directory;
+
+    AlphaReportTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1001", "12,1001"})
+    void beginsWithTheExactLawAndThenGivesTheDiscreteFit(String sizes) {
+        List<PrintedAlpha> printed = PrintedAlpha.in(measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes " + sizes));
+
+        JsonNode largest = rows().get(rows().size() - 1);
+        printed.get(0).assertIs(largest, "alphaLaw");
+        printed.get(1).assertIs(largest, "alphaQuoted");
+    }
+
+    @Test
+    void beginsWithTheDiscreteFitWithoutAnExactLaw() {
+        String text = measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes 21");
+
+        PrintedAlpha.in(text).get(0).assertIs(rows().get(0), "alphaQuoted");
+        assertThat(text).doesNotContain("exact");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1..5", "6..11", "12..18"})
+    void listsTheComputedIntervalsOfEachRuleAndSize(String seeds) {
+        String text = measure("--rules uniform,preferential --sizes 10,21,1001 --bootstrap 0 --seeds " + seeds);
+
+        Iterator<PrintedAlpha> printed = PrintedAlpha.in(text).iterator();
+        assertThat(rows().size()).isEqualTo(9);
+        for (JsonNode row : rows()) {
+            if (row.hasNonNull("alphaLaw")) {
+                printed.next().assertIs(row, "alphaLaw");
+            }
+            printed.next().assertIs(row, "alphaQuoted");
+        }
+    }
+
+    /** Peer n links to peer 400/n, so that a few peers have many links. */
+    @Test
+    void givesTheUsersGraphTheIntervalOfItsPooledFit() throws IOException {
+        Files.write(
+                directory.resolve("tree.txt"),
+                IntStream.rangeClosed(2, 400).mapToObj(n -> n + " " + 400 / n).toList());
+
+        List<PrintedAlpha> printed = PrintedAlpha.in(measure("tree.txt --edges --bootstrap 40"));
+
+        assertThat(printed).hasSize(1);
+        printed.get(0).assertIs(rows().get(0), "alpha");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4,12,1001", "4,10,11,12,13,1001"})
+    void endsTheOneRowOfARuleWithItsExactLaw(String sizes) {
+        List<String> lines = measure("--rules preferential --seeds 1..5 --bootstrap 0 --brief --sizes " + sizes)
+                .lines()
+                .dropWhile(line -> !line.startsWith("  rule "))
+                .skip(1)
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
+
+        assertThat(lines.stream().map(line -> line.substring(line.lastIndexOf(' ') + 1)))
+                .containsExactlyElementsOf(rows().valueStream()
+                        .filter(row -> row.hasNonNull("alphaLaw"))
+                        .map(row -> Numbers.fixed(row.get("alphaLaw").asDouble(), 2))
+                        .toList());
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--brief",
+                "--brief --sizes 100",
+                "--brief --sizes 10000",
+                "--brief --sizes 4,21,100 --seeds 1..2"
+            })
+    void fitsATerminal(String arguments) {
+        assertThat(measure(arguments).lines()).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
+    }
+
+    @Tag("proof")
+    @Test
+    void printsAtMostSixtyLinesByDefault() {
+        assertThat(measure("--details").lines()).hasSizeLessThanOrEqualTo(60);
+    }
+
+    private String measure(String arguments) {
+        Shell.Said said = Shell.in(directory).run(("measure alpha --html a.html " + arguments).split(" ", -1));
+        said.assertSays(ExitCode.OK);
+        return said.out().replace('\u00a0', ' ');
+    }
+
+    private JsonNode rows() {
+        return JsonMapper.shared().readTree(directory.resolve("a.json")).required("overlays");
+    }
+}
