@@ -68,9 +68,14 @@ record NamedTypes(
     }
 
     boolean contains(String type) {
+        return spellsOut(type) || inRules.stream().anyMatch(pattern -> pattern.matchesWord(type));
+    }
+
+    /** Whether the scenario names a type by its letters. A general pattern such as {@code .*} does not count. */
+    boolean spellsOut(String type) {
         return inFaults.contains(type)
                 || inMetrics.contains(type)
                 || inCheckers.contains(type)
-                || inRules.stream().anyMatch(pattern -> pattern.matchesWord(type));
+                || inRules.stream().anyMatch(pattern -> pattern.spellsOut(type));
     }
 }
