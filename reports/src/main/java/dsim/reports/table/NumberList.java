@@ -39,7 +39,7 @@ public final class NumberList {
 
     /** Whether a text can only be a list. */
     public static boolean isList(String text) {
-        String plain = Comments.removed(text);
+        String plain = TableRows.firstBlocks(new Comments().removedLazily(text));
         List<TableRow> rows = TableRows.sample(plain, Separator.ANY);
         List<String> lines = plain.lines()
                 .map(String::strip)

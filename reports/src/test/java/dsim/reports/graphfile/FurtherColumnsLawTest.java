@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -300,7 +301,7 @@ class FurtherColumnsLawTest {
     }
 
     private static GraphDegrees read(String table) {
-        return GraphFile.read("table.txt", table, true).orElseThrow();
+        return new GraphFile("table.txt", table, Optional.empty()).read(true).orElseThrow();
     }
 
     @Test

@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GraphFileTest {
 
     private static GraphDegrees read(String form, boolean isGraph) {
-        return GraphFile.read("file", form.replace('~', '\n'), isGraph).orElseThrow();
+        return new GraphFile("file", form.replace('~', '\n'), Optional.empty())
+                .read(isGraph)
+                .orElseThrow();
     }
 
     private static void assertStar(GraphDegrees graph, String form) {
@@ -139,7 +141,11 @@ class GraphFileTest {
                 "g.sif | Ada Stone\tworks with\tBen Hill\tCy~Di\tpp\tAda Stone",
             })
     void readsAStarByTheEndingOfItsName(String name, String form) {
-        assertStar(GraphFile.read(name, form.replace('~', '\n'), false).orElseThrow(), form);
+        assertStar(
+                new GraphFile(name, form.replace('~', '\n'), Optional.empty())
+                        .read(false)
+                        .orElseThrow(),
+                form);
     }
 
     @ParameterizedTest
@@ -156,7 +162,8 @@ class GraphFileTest {
             })
     void refusesAMalformedFileWithTheNameOfAGraph(String name, String form, String expected) {
         String message = assertThrows(
-                        IllegalArgumentException.class, () -> GraphFile.read(name, form.replace('~', '\n'), false))
+                        IllegalArgumentException.class,
+                        () -> new GraphFile(name, form.replace('~', '\n'), Optional.empty()).read(false))
                 .getMessage();
 
         assertTrue(message.contains(expected), message);
@@ -173,6 +180,6 @@ class GraphFileTest {
                 "values.vec | *Vertices 3~1~2~2",
             })
     void leavesMeasurementsAlone(String name, String form) {
-        assertEquals(Optional.empty(), GraphFile.read(name, form.replace('~', '\n'), false));
+        assertEquals(Optional.empty(), new GraphFile(name, form.replace('~', '\n'), Optional.empty()).read(false));
     }
 }

@@ -36,7 +36,13 @@ class PrintedGraphTest {
     }
 
     private static GraphDegrees read(String text, boolean isGraph) {
-        return GraphFile.read("file", text.replace('~', '\n'), isGraph).orElseThrow();
+        return new GraphFile("file", text.replace('~', '\n'), Optional.empty())
+                .read(isGraph)
+                .orElseThrow();
+    }
+
+    private static GraphDegrees read(String text, GraphFormat format) {
+        return new GraphFile("file", text, Optional.of(format)).read(true).orElseThrow();
     }
 
     private static void assertGraph(GraphDegrees graph, String text) {
@@ -74,7 +80,24 @@ class PrintedGraphTest {
                 "time,source,target~[4 Mar 10:00],a,b~[4 Mar 10:01],a,c~[4 Mar 10:02],b,c~[4 Mar 10:03],c,d"
             })
     void leavesATableWhoseRowsBeginWithABracket(String table) {
-        assertGraph(GraphFile.readColumns(table.replace('~', '\n'), "source", "target"), table);
+        assertGraph(
+                new GraphFile("file", table.replace('~', '\n'), Optional.empty()).readColumns("source", "target"),
+                table);
+    }
+
+    @Test
+    void readsTheChosenColumnsOfPrintedTriples() {
+        String text = text("(0, A, B)~(1, A, C)~(2, B, C)~(3, C, D)", NAMES.get(0));
+
+        assertGraph(new GraphFile("file", text, Optional.empty()).readColumns("2", "3"), text);
+    }
+
+    @Test
+    void keepsTheKindOfGraphThatTheFirstCommentStates() {
+        String text = "% bip\n(1, 1)\n(1, 2)\n(2, 1)";
+
+        assertEquals(4, read(text, true).tally().n());
+        assertEquals(4, read(text, GraphFormat.EDGELIST).tally().n());
     }
 
     @Test
@@ -91,7 +114,7 @@ class PrintedGraphTest {
     void takesNoTableOfRepeatedMeasurementsForAnAdjacencyList() {
         String table = "# seed: 1\ndegree,range\n" + "1,[0 3]\n2,[1 4]\n".repeat(5);
 
-        assertEquals(Optional.empty(), GraphFile.read("file", table, false));
+        assertEquals(Optional.empty(), new GraphFile("file", table, Optional.empty()).read(false));
     }
 
     @ParameterizedTest
@@ -126,7 +149,7 @@ class PrintedGraphTest {
             String text = text(form, names);
             assertGraph(read(text, false), text);
             assertGraph(read(text, true), text);
-            assertGraph(GraphFormat.ADJLIST.read(text), text);
+            assertGraph(read(text, GraphFormat.ADJLIST), text);
         }
     }
 
@@ -157,7 +180,7 @@ class PrintedGraphTest {
         List<String> names = List.of("Paris (Texas)", "Paris (France)", "peer[3]", "f(x)");
 
         assertGraph(read(text("A,B~A,C~B,C~C,D", names), true), "edges");
-        assertGraph(GraphFormat.ADJLIST.read(text("A\tB\tC~B\tC~C\tD~D", names)), "adjacency list");
+        assertGraph(read(text("A\tB\tC~B\tC~C\tD~D", names), GraphFormat.ADJLIST), "adjacency list");
     }
 
     @ParameterizedTest
@@ -171,7 +194,7 @@ class PrintedGraphTest {
             ADJLIST  | [[1, 2], [0], [0]]               | the first item
             """)
     void warnsOfNamesThatMayBeMisread(GraphFormat format, String form, String expected) {
-        String doubt = format.read(form.replace('~', '\n')).doubt().orElseThrow();
+        String doubt = read(form.replace('~', '\n'), format).doubt().orElseThrow();
 
         assertTrue(doubt.contains(expected), doubt);
     }
@@ -189,7 +212,7 @@ class PrintedGraphTest {
     @ParameterizedTest
     @ValueSource(strings = {"[3, 1, 2, 2, 1]", "1: [1, 2, 3, 4, 5, 6, 7, 8, 9]~2: [1, 1, 2]"})
     void leavesPrintedMeasurementsAlone(String form) {
-        assertEquals(Optional.empty(), GraphFile.read("file", form.replace('~', '\n'), false));
+        assertEquals(Optional.empty(), new GraphFile("file", form.replace('~', '\n'), Optional.empty()).read(false));
     }
 
     @ParameterizedTest

@@ -163,8 +163,8 @@ class TableReadersTest {
                 text -> StudentList.parse(text, Optional.empty()),
                 text -> CsvTable.parse(CsvTable.clean(text).text()),
                 AddressList::parse,
-                text -> GraphFile.read("file", text, true),
-                text -> GraphFile.read("file", text, false),
+                text -> new GraphFile("file", text, Optional.empty()).read(true),
+                text -> new GraphFile("file", text, Optional.empty()).read(false),
                 QuoteScript::clean);
         for (int seed = 0; seed < Integer.getInteger("fuzz.texts", 2000); seed++) {
             String text = new SplittableRandom(seed)

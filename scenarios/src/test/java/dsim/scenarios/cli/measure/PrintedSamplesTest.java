@@ -1,0 +1,148 @@
+package dsim.scenarios.cli.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** What a program has printed gives the same fit as the plain file of the same numbers, or it is refused. */
+class PrintedSamplesTest {
+
+    private static final int NODES = 120;
+
+    @TempDir
+    private Path directory;
+
+    private static int degree(int node) {
+        return (int) (2 * StrictMath.pow(NODES / (node + 1.0), 0.6));
+    }
+
+    /** A form for each node, in which K stands for the node's number and V for its degree. */
+    private static String rows(String form, String between) {
+        return IntStream.range(0, NODES)
+                .mapToObj(
+                        node -> form.replace("K", Integer.toString(node)).replace("V", Integer.toString(degree(node))))
+                .collect(Collectors.joining(between));
+    }
+
+    private static String lines(int count, IntFunction<String> line) {
+        return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n"));
+    }
+
+    private Shell.Said run(String text, String... options) throws IOException {
+        Files.writeString(directory.resolve("file.txt"), text);
+        return Shell.in(directory)
+                .run(Stream.concat(
+                                Stream.of("measure", "powerlaw", "file.txt", "--bootstrap", "0", "--json"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    /** The number of values and their exponent. */
+    private List<Double> fit(String text, String... options) throws IOException {
+        Shell.Said said = run(text, options);
+        assertEquals(ExitCode.OK, said.exitCode(), said.err());
+        JsonNode fit = new ObjectMapper().readTree(said.out());
+        return List.of(fit.get("n").asDouble(), fit.get("alpha").asDouble());
+    }
+
+    private void assertRefused(String text, String... advice) throws IOException {
+        Shell.Said said = run(text);
+        assertEquals(ExitCode.USAGE, said.exitCode(), said.out());
+        for (String option : advice) {
+            assertTrue(said.err().replaceAll("\\s+", " ").contains(option), said.err());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {*}                           | 'pK': V
+            degrees: {*}                  | 'peer K': V
+            Counter({*})                  | ('127.0.0.1', 6K): V
+            defaultdict(<class 'int'>, {*}) | '10.0.0.K': 'V'
+            {*}                           | "pK": V
+            [*]                           | ('pK', np.int64(V))
+            """)
+    void fitsTheValuesOfDistinctNames(String whole, String pair) throws IOException {
+        assertEquals(fit(rows("V", "\n")), fit(whole.replace("*", rows(pair, ", "))));
+    }
+
+    @Test
+    void takesNoKeyForAHeader() throws IOException {
+        assertEquals(fit("7\n9\n" + rows("V", "\n")), fit("{'degree': 7, 'id': 9, " + rows("'pK': V", ",\n ") + "}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {*}                        | K: V     | `, `
+            degrees: {*}               | K: V     | `, `
+            a graph~the degrees: {*}   | 'K': V   | `,~ `
+            Counter({*})               | K: V     | `, `
+            [*]                        | (K, V)   | `, `
+            *                          | (K, V)   | ~
+            """)
+    void offersThreeReadingsOfNumbersAndEachWorks(String whole, String pair, String between) throws IOException {
+        String text = whole.replace("*", rows(pair, between)).replace('~', '\n');
+        String plain = rows("K V", "\n");
+
+        assertRefused(text, "--column 2", "--counts", "--edges");
+        assertEquals(fit(rows("V", "\n")), fit(text, "--column", "2"));
+        assertEquals(fit(plain, "--counts"), fit(text, "--counts"));
+        assertEquals(fit(plain, "--edges"), fit(text, "--edges"));
+    }
+
+    @Test
+    void refusesAListOfAddresses() throws IOException {
+        assertRefused("[" + rows("('127.0.0.1', 6K)", ", ") + "]", "--column 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"settings: {'n': 60, 'm': 2, 'seed': 1}", "settings: [('n', 60), ('m', 2)]"})
+    void takesNoTitleForTheTable(String title) throws IOException {
+        String degrees = lines(60, node -> "peer" + node + "\t" + degree(node));
+
+        assertEquals(fit(degrees), fit(title + "\n" + degrees, "--column", "2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Peer 6K neighbours: ['127.0.0.1:6001']", "Peer 6K joined", "the peer\t6K"})
+    void fitsPortsOnlyOnRequest(String form) throws IOException {
+        String log = lines(60, node -> form.replace("K", Integer.toString(100 + node)));
+
+        assertRefused(log, "--column 2");
+        assertEquals(fit(lines(60, node -> Integer.toString(6100 + node))), fit(log, "--column", "2"));
+    }
+
+    @Test
+    void refusesIdsFromTwentyUpThatRepeatEvenly() throws IOException {
+        assertRefused(lines(50, line -> "Peer " + line % 20), "--column 2");
+    }
+
+    @Test
+    void fitsAColumnThatLacksOneSignOfPorts() throws IOException {
+        String ports = lines(60, node -> "Peer," + (6000 + node));
+
+        assertEquals(60, fit("kind,size\n" + ports).get(0), "a header");
+        assertEquals(19, fit(lines(19, node -> "Peer," + (6000 + node))).get(0), "few numbers");
+        assertEquals(62, fit(ports + "\nPeer,6000".repeat(2)).get(0), "a frequent number");
+        assertEquals(61, fit(ports + "\nPeer,20000").get(0), "a tail");
+        assertEquals(
+                60, fit(lines(60, node -> "city" + node + "," + (6000 + node))).get(0), "different words");
+    }
+}
