@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Times the same simulations in dsim, SimGrid and SimPy. The method is in ../docs/performance.md."""
+"""Times the same work in dsim and in SimGrid and SimPy, or in igraph. The method is in ../docs/performance.md."""
 
 import argparse
 import json
@@ -14,13 +14,20 @@ from pathlib import Path
 from typing import NamedTuple
 
 HERE = Path(__file__).resolve().parent
-NEEDS = "The comparison needs a built dsim, and Debian's g++, libsimgrid-dev, libboost-dev and python3-simpy3."
+NEEDS = (
+    "The comparison needs a built dsim, and Debian's g++, libsimgrid-dev, libboost-dev and python3-simpy3."
+    " With --igraph, it needs only python3-igraph."
+)
 MESSAGES = 200_000
 
 # The size is the same as in election.yaml.
 # Each running node asks all higher nodes, the running ones answer, and the winner tells all others.
 NODES = 16
 ELECTION_MESSAGES = NODES * (NODES - 1) // 2 + (NODES - 1) * (NODES - 2) // 2 + NODES - 1
+
+OVERLAYS = 5
+PEERS = 100_000
+SAMPLES = 100
 
 Command = list[object]
 
@@ -67,10 +74,47 @@ def compare(
     print(f"| {title} | {messages:,} |", *(f"{statistics.median(each):.2f} |" for each in times), flush=True)
 
 
+def alpha_and_seconds(command: Command) -> tuple[float, float]:
+    """The exponent that a command prints, and the processor time of its whole process."""
+    before = os.times()
+    result = json.loads(call(command))
+    after = os.times()
+    seconds = after.children_user + after.children_system - before.children_user - before.children_system
+    return result["alpha"] if "xmin" in result else result["overlays"][0]["alphaMedian"], seconds
+
+
+def compare_fits(title: str, dsim: Command, igraph: Command, tolerance: float, rounds: int) -> None:
+    """Runs the commands in turns, checks that their exponents agree, and prints a row of median times."""
+    times = []
+    for _ in range(rounds):
+        (alpha, seconds), (peer_alpha, peer_seconds) = alpha_and_seconds(dsim), alpha_and_seconds(igraph)
+        if abs(alpha - peer_alpha) > tolerance:
+            sys.exit(f"{title}: dsim finds the exponent {alpha}, but igraph finds {peer_alpha}.")
+        times.append((seconds, peer_seconds, seconds / peer_seconds))
+    print(f"| {title} |", *(f"{statistics.median(column):.2f} |" for column in zip(*times)), flush=True)
+
+
+def compare_with_igraph(launcher: Path, rounds: int) -> None:
+    igraph: Command = [sys.executable, HERE / "on_igraph.py"]
+    call([*igraph, "write", "edges.txt", 500_000])
+    print("| task | dsim, seconds | igraph, seconds | ratio |\n| --- | --- | --- | --- |")
+
+    # igraph cannot skip the test of the fit, so both sides draw one sample.
+    fit: Command = [launcher, "measure", "powerlaw", "edges.txt", "--edges", "--bootstrap", 1, "--json"]
+    compare_fits("read a million edges, and fit them", fit, [*igraph, "fit", "edges.txt", 1], 0.001, rounds)
+
+    # The two sides draw different overlays, so their exponents agree only roughly.
+    study: Command = [launcher, "measure", "alpha", "--rules", "preferential", "--attractiveness", 0, "--json"]
+    study += ["--sizes", PEERS, "--seeds", f"1..{OVERLAYS}", "--bootstrap", SAMPLES]
+    title = f"build and test {OVERLAYS} overlays of {PEERS:,} peers"
+    compare_fits(title, study, [*igraph, "study", OVERLAYS, PEERS, SAMPLES], 0.15, rounds)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, epilog=NEEDS)
     parser.add_argument("--dsim", type=Path, default=HERE.parent / "target", help="the folder with dsim and dsim.jar")
     parser.add_argument("--rounds", type=int, default=3, help="how often each program is measured (default: 3)")
+    parser.add_argument("--igraph", action="store_true", help="compare fits of power laws, instead of simulations")
     options = parser.parse_args()
     if options.rounds < 1:
         parser.error("--rounds must be at least 1")
@@ -79,6 +123,9 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as build:
         os.chdir(build)  # dsim saves its runs in the working directory.
         call([launcher, "--version"])  # The first call prepares an archive of classes.
+        if options.igraph:
+            compare_with_igraph(launcher, options.rounds)
+            return
         call(["javac", "-proc:none", "-cp", jar, "-d", build, HERE / "OnDsim.java"])
         call(["g++", "-std=c++17", "-O2", "-o", f"{build}/on_simgrid", HERE / "on_simgrid.cpp", "-lsimgrid"])
         dsim: Command = ["java", "-XX:+UseSerialGC", "-Xmn64m", "-cp", f"{jar}:{build}", "OnDsim"]
