@@ -335,6 +335,22 @@ class SavedRunTest {
                         ExitCode.FAILED, sweep.requiredAt("/results/0/digest").asString());
     }
 
+    /** The starter p5 has asked the higher nodes, and waits for their answers. */
+    @Test
+    void aMomentSaysOnceThatANodeIsElecting() {
+        json("run bully-coordinator-collapses --latency 100ms --out saved");
+
+        List<String> lines = Shell.in(directory)
+                .run("replay", "saved", "--until", "2050ms")
+                .out()
+                .lines()
+                .filter(line -> line.contains("electing"))
+                .toList();
+
+        assertEquals(1, lines.size(), lines::toString);
+        assertEquals(lines.get(0).indexOf("electing"), lines.get(0).lastIndexOf("electing"), lines::toString);
+    }
+
     @Test
     void aMomentNamesAMissedDeadlineButNoCheckOfTheWholeRun() throws IOException {
         Files.writeString(directory.resolve("lost.yaml"), """
