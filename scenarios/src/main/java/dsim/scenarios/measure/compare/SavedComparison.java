@@ -174,11 +174,11 @@ public final class SavedComparison {
 
     private void addParting(String name, Scenario other, Digest.Checkpoints marks) {
         Digest.Checkpoints.Span between = marks.firstDifference(now.marks());
-        FirstDifference parting = FirstDifference.of(events(other, between), events(now.scenario(), between));
-        if (parting.nanos().isPresent()) {
-            details.add(parting.sentence(name, "this run"));
+        FirstDifference difference = FirstDifference.of(events(other, between), events(now.scenario(), between));
+        if (difference.nanos().isPresent()) {
+            details.add(difference.sentence(name, "this run"));
             sections.add(Facts.topLevel(new Facts.Fact(
-                    "partsAtNanos", "", new Value.Time(parting.nanos().getAsLong()))));
+                    "partsAtNanos", "", new Value.Time(difference.nanos().getAsLong()))));
         } else {
             details.add("The runs part after event " + Numbers.grouped(between.after()) + ".");
         }

@@ -19,43 +19,43 @@ class FirstDifferenceTest {
         return new TraceEvent().set(TraceEvent.Kind.TIMER_SET, second * 1_000_000_000L, Address.of("n1", 1), timer);
     }
 
-    private static void assertMentionsInOrder(FirstDifference parting, String... parts) {
-        String sentence = parting.sentence("LEFT", "RIGHT");
+    private static void assertMentionsInOrder(FirstDifference difference, String... parts) {
+        String sentence = difference.sentence("LEFT", "RIGHT");
         assertTrue(sentence.matches(".*" + String.join(".*", parts) + ".*"), sentence);
     }
 
     @Test
     void attributesEachEventToItsOwnRun() {
-        FirstDifference parting = FirstDifference.of(
+        FirstDifference difference = FirstDifference.of(
                 ImmutableList.of(COMMON, timerSet(5, "PROBE")), ImmutableList.of(COMMON, timerSet(2, "RETRY")));
 
-        assertEquals(1, parting.at());
-        assertEquals(OptionalLong.of(2_000_000_000L), parting.nanos());
-        assertMentionsInOrder(parting, " 2", "LEFT", "PROBE", " 5", "RIGHT", "RETRY");
+        assertEquals(1, difference.at());
+        assertEquals(OptionalLong.of(2_000_000_000L), difference.nanos());
+        assertMentionsInOrder(difference, " 2", "LEFT", "PROBE", " 5", "RIGHT", "RETRY");
     }
 
     @ParameterizedTest
     @CsvSource({"2, 5, LEFT, RIGHT", "5, 2, RIGHT, LEFT"})
     void namesTheRunInWhichTheSameEventCameLater(int left, int right, String earlier, String later) {
-        FirstDifference parting = FirstDifference.of(
+        FirstDifference difference = FirstDifference.of(
                 ImmutableList.of(timerSet(left, "PROBE")), ImmutableList.of(timerSet(right, "PROBE")));
 
-        assertMentionsInOrder(parting, " 2", "PROBE", earlier, later, " 3[.0]*\\hs later");
+        assertMentionsInOrder(difference, " 2", "PROBE", earlier, later, " 3[.0]*\\hs later");
     }
 
     @Test
     void namesTheRunThatEndsFirst() {
-        FirstDifference parting =
+        FirstDifference difference =
                 FirstDifference.of(ImmutableList.of(COMMON), ImmutableList.of(COMMON, timerSet(2, "RETRY")));
 
-        assertMentionsInOrder(parting, " 2", "LEFT", "nothing", "RIGHT", "RETRY");
+        assertMentionsInOrder(difference, " 2", "LEFT", "nothing", "RIGHT", "RETRY");
     }
 
     @Test
     void findsNoInstantInEqualRuns() {
-        FirstDifference parting = FirstDifference.of(ImmutableList.of(COMMON), ImmutableList.of(COMMON));
+        FirstDifference difference = FirstDifference.of(ImmutableList.of(COMMON), ImmutableList.of(COMMON));
 
-        assertEquals(OptionalLong.empty(), parting.nanos());
+        assertEquals(OptionalLong.empty(), difference.nanos());
     }
 
     private static ImmutableList<TraceEvent> sent(int vote) {
