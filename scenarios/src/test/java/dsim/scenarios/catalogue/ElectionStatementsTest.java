@@ -31,6 +31,9 @@ class ElectionStatementsTest {
         ring  | 10ms  |    | 2s [p1,p3]   | k=2 n=5 k(2n)=20
         ring  | 10ms  | p5 | 2s [p1,p3]   | k=2 f=1 n=5 k(2n − f)=18
         ring  | 10ms  |    | 2s p2, 2.5s p3 | n=5 2n=10; n=5 2n=10
+        ring  | 10ms  |    | 2s [p1,p3], 2.5s p3 | k=2 n=5 k(2n)=20; n=5 2n=10
+        ring  | 10ms  | p5 | 2s p2, 3.5s p3 | f=1 n=5 2n − f=9; f=1 n=5 2n − f=9
+        ring  | 10ms  | p5 | 2s [p1,p3], 3.5s p3 |
         ring  | 499ms |    | 2s p2        | n=5 2n=10
         ring  | 500ms |    | 2s p2        |
         ring  | 700ms |    | 2s p2        |
@@ -51,7 +54,7 @@ class ElectionStatementsTest {
                         algorithm,
                         waits,
                         crashed == null ? "" : "{at: 1s, crash: " + crashed + "}",
-                        starts.replaceAll("([\\d.]+s) (\\[.*]|\\w+)", "{at: $1, do: elect, node: $2}"));
+                        starts.replaceAll("([\\d.]+s) (\\[.*?]|\\w+)", "{at: $1, do: elect, node: $2}"));
 
         RunResult run = ScenarioRun.of(new ScenarioReader(ChangedScenario.REGISTRY)
                 .read("five.yaml", yaml)

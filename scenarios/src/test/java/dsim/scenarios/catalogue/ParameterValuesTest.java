@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.MoreCollectors;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
@@ -15,16 +16,20 @@ import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordObservation.Answered;
 import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
 import dsim.algorithms.pricefeed.protocol.FeedObservation.Planted;
+import dsim.codec.ByteSink;
 import dsim.scenarios.compile.ScenarioReader;
+import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -60,6 +65,27 @@ class ParameterValuesTest {
 
         Stream<TraceEvent> all(Kind kind) {
             return events.stream().filter(event -> event.kind() == kind);
+        }
+
+        /** The first message that a node has sent, in the hexadecimal digits of its transport. */
+        String firstFrameOf(String node) {
+            TraceEvent sent = all(Kind.SEND)
+                    .filter(event -> event.node().host().equals(node))
+                    .findFirst()
+                    .orElseThrow();
+            return encoded(
+                    result.scenario().groups().stream()
+                            .filter(group -> group.addresses().contains(sent.node()))
+                            .collect(MoreCollectors.onlyElement())
+                            .program(),
+                    sent);
+        }
+
+        @SuppressWarnings("unchecked") // the group's own actor has sent the message
+        private static <C extends Record, M> String encoded(ConfiguredAlgorithm<C, M, ?> group, TraceEvent sent) {
+            ByteSink bytes = new ByteSink();
+            group.algorithm().transport(group.config()).codec(sent.node()).encode((M) sent.subject(), bytes);
+            return HexFormat.of().formatHex(bytes.toByteArray());
         }
 
         boolean passes() {
@@ -210,6 +236,69 @@ class ParameterValuesTest {
                         .out());
     }
 
+    /**
+     * The server answers after about 1 s of the year 2000, which began 946,684,800 s after 1970. NTP's answer has 48 bytes, and
+     * begins with version 4 and mode 4.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        own   | .*server.*
+        text  | 2000-01-01 00:00:0[01]\\.\\d{6}
+        epoch | 94668480[01]\\.\\d+
+        ntp   | \\x24.{47}
+        """)
+    void aTimeServerAnswersInItsDialect(String dialect, String answer) {
+        Run run = Run.of("""
+                stop: {at: 30s}
+                network: {latency: 1ms, codec: bytes}
+                nodes:
+                  server: {run: time-server, params: {dialect: %1$s}}
+                  x: {run: cristian, clock: {offset: 4s}, params: {dialect: %1$s}}
+                """.formatted(dialect));
+
+        String frame = new String(HexFormat.of().parseHex(run.firstFrameOf("server")), StandardCharsets.ISO_8859_1);
+        assertTrue(frame.matches("(?s)" + answer), frame);
+        assertEquals(0, Iterables.getLast(readings(run)).ahead(), 0.005);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"report, x", "ask, master"})
+    void berkeleysDialectDecidesWhoSendsFirst(String dialect, String first) {
+        Run run = Run.of("""
+                stop: {at: 30s}
+                network: {latency: 1ms}
+                nodes:
+                  master: {run: berkeley-master, params: {dialect: %1$s}}
+                  x: {run: berkeley-slave, clock: {offset: 4s}, params: {dialect: %1$s}}
+                """.formatted(dialect));
+
+        assertEquals(
+                first,
+                run.all(Kind.SEND)
+                        .filter(sent -> sent.bytes() > 0)
+                        .findFirst()
+                        .orElseThrow()
+                        .node()
+                        .host());
+        assertEquals(2, Iterables.getLast(readings(run)).ahead(), 0.02);
+    }
+
+    // ---- Bitcoin
+
+    /** The magic bytes are from Bitcoin Core's chain parameters. */
+    @ParameterizedTest
+    @CsvSource({"main, f9beb4d9", "test3, 0b110907", "test4, 1c163f28", "signet, 0a03cf40", "regtest, fabfb5da"})
+    void aBitcoinClientSendsTheMagicOfItsNetwork(String network, String magic) {
+        Run run = Run.of("""
+                stop: {at: 1s}
+                nodes:
+                  peer: {run: uppercase-server, params: {transport: tcp}}
+                  c: {run: bitcoin-client, params: {network: %s, height: 1, peers: [peer]}}
+                """.formatted(network));
+
+        assertEquals(magic, run.firstFrameOf("c").substring(0, magic.length()));
+    }
+
     // ---- price feeds
 
     @ParameterizedTest
@@ -234,7 +323,14 @@ class ParameterValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"old, old, true", "new, new, true", "old, new, false", "new, old, false"})
+    @CsvSource({
+        "old, old, true",
+        "new, new, true",
+        "old, new, false",
+        "new, old, false",
+        "old, either, true",
+        "new, either, true"
+    })
     void aDetectorReadsOnlyItsLayout(String ofFeed, String ofDetector, boolean isHeard) {
         Run run = Run.of("""
                 stop: {at: 10s}
@@ -303,6 +399,35 @@ class ParameterValuesTest {
         return starts.subList(0, 300);
     }
 
+    /** The course's frames are pickles, which begin with the byte 0x80. A frame of dsim contains the name of its sender. */
+    @ParameterizedTest
+    @CsvSource({"dsim, datagram, .*636c69656e74.*", "dsim, stream, .*636c69656e74.*", "f24, stream, 80.*"})
+    void clientsStoreAndQueryInTheFormatOfTheRing(String dialect, String transport, String frame) {
+        Run run = Run.of("""
+                stop: {at: 20s}
+                network: {codec: bytes}
+                nodes:
+                  n: {run: chord, count: 1, params: {%1$s}}
+                  client: {run: chord-store, start: 2s, params: {%1$s, key: apple, value: red}}
+                  client-two: {run: chord-query, start: 9s, params: {%1$s, key: apple}}
+                """.formatted("dialect: " + dialect + ", transport: " + transport));
+
+        assertEquals(List.of("red"), valuesRead(run));
+        for (String client : List.of("client", "client-two")) {
+            assertTrue(run.firstFrameOf(client).matches(frame), run.firstFrameOf(client));
+        }
+    }
+
+    private static List<String> valuesRead(Run run) {
+        List<String> values = new ArrayList<>();
+        for (TraceEvent event : run.events()) {
+            if (event.subject() instanceof Answered request) {
+                request.answer().value().ifPresent(cells -> values.addAll(cells.values()));
+            }
+        }
+        return values;
+    }
+
     /** Zave 2017: the original rules adopt a dead successor, and the corrected rules ask it first. */
     @Test
     void onlyTheOriginalRulesLoseTheRing() {
@@ -329,12 +454,7 @@ class ParameterValuesTest {
         Run run = Run.of("stop: {at: 30s}\nnodes: {n: {run: chord, params: {bits: 3, bug: %s}}}\nworkload: %s"
                 .formatted(bug, requests));
 
-        List<String> values = new ArrayList<>();
-        for (TraceEvent event : run.events()) {
-            if (event.subject() instanceof Answered request && request.request().equals("get")) {
-                values.addAll(request.answer().value().orElseThrow().values());
-            }
-        }
+        List<String> values = valuesRead(run);
         assertEquals(keys.size(), values.size());
         assertEquals(areKept, values.equals(keys), values::toString);
     }

@@ -5,14 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.MoreCollectors;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Each theory column of {@code measure elections} equals the measured column, and a count that was worked out on paper for
@@ -27,64 +24,75 @@ import tools.jackson.databind.node.MissingNode;
  *       k-th highest id travels 5 / k hops on average, which makes 137 / 12. The announcement adds 5.
  * </ul>
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ElectionTheoryColumnsTest {
 
-    private JsonNode study = MissingNode.getInstance();
+    /** The tolerance of the measured mean is four standard errors for 100 random rings, and else 0. */
+    private record Counts(String table, String algorithm, int best, double mean, int worst, double tolerance) {}
 
-    @BeforeAll
-    void measure(@TempDir Path directory) {
-        study = JsonMapper.shared()
+    private static final List<Counts> ON_PAPER = List.of(
+            new Counts("oneStarts", "Bully", 5, 46 / 4.0, 20, 0),
+            new Counts("oneStarts", "ring", 9, 9, 9, 0),
+            new Counts("oneStarts", "Chang–Roberts", 10, 12, 14, 0),
+            new Counts("allStart", "Bully", 20, 20, 20, 0),
+            new Counts("allStart", "ring", 36, 36, 36, 0),
+            new Counts("allStart", "Chang–Roberts", 14, 137 / 12.0 + 5, 20, 0.6),
+            new Counts("messages", "Bully", 5, 46 / 4.0, 20, 0),
+            new Counts("messages", "ring", 9, 9, 9, 0),
+            new Counts("messages", "Chang–Roberts", 14, 137 / 12.0 + 5, 20, 0.6));
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private JsonNode study(String seeds) {
+        return JsonMapper.shared()
                 .readTree(Shell.in(directory)
-                        .run("measure", "elections", "--sizes", "5", "--seeds", "1..100", "--json")
+                        .run("measure", "elections", "--sizes", "5", "--seeds", seeds, "--json")
                         .out());
     }
 
-    /** The last column is the tolerance of the measured mean: four standard errors for 100 random rings, and else 0. */
-    @ParameterizedTest
-    @CsvSource({
-        "oneStarts, Bully,          5, 11.5,       20, 0",
-        "oneStarts, ring,           9,  9,          9, 0",
-        "oneStarts, Chang–Roberts, 10, 12,         14, 0",
-        "allStart,  Bully,         20, 20,         20, 0",
-        "allStart,  ring,          36, 36,         36, 0",
-        "allStart,  Chang–Roberts, 14, 16.4166667, 20, 0.6",
-        "messages,  Bully,          5, 11.5,       20, 0",
-        "messages,  ring,           9,  9,          9, 0",
-        "messages,  Chang–Roberts, 14, 16.4166667, 20, 0.6"
-    })
-    void agreeWithTheCounts(String table, String algorithm, int best, double mean, int worst, double tolerance) {
-        JsonNode row = study.required(table)
-                .valueStream()
-                .filter(each -> each.required("algorithm").asString().equals(algorithm))
-                .collect(MoreCollectors.onlyElement());
+    @Test
+    void agreeWithTheCounts() {
+        JsonNode study = study("1..100");
 
-        assertEquals(best, row.required("bestTheory").asDouble());
-        assertEquals(best, row.required("best").asDouble());
-        assertEquals(mean, row.required("meanTheory").asDouble(), 1e-6);
-        assertEquals(mean, row.required("mean").asDouble(), tolerance);
-        assertEquals(worst, row.required("worstTheory").asDouble());
-        assertEquals(worst, row.required("worst").asDouble());
+        for (Counts counts : ON_PAPER) {
+            JsonNode row = study.required(counts.table())
+                    .valueStream()
+                    .filter(each -> each.required("algorithm").asString().equals(counts.algorithm()))
+                    .collect(MoreCollectors.onlyElement());
+            assertEquals(counts.best(), row.required("bestTheory").asDouble(), counts::toString);
+            assertEquals(counts.best(), row.required("best").asDouble(), counts::toString);
+            assertEquals(counts.mean(), row.required("meanTheory").asDouble(), 1e-9, counts::toString);
+            assertEquals(counts.mean(), row.required("mean").asDouble(), counts.tolerance(), counts::toString);
+            assertEquals(counts.worst(), row.required("worstTheory").asDouble(), counts::toString);
+            assertEquals(counts.worst(), row.required("worst").asDouble(), counts::toString);
+        }
     }
 
     /**
      * With five live nodes, Bully and the ring have six nodes. Bully sends 15 questions, 10 answers and 5 announcements. A
      * starter on the ring causes 6 + 5 messages, of which 10 arrive and are acknowledged.
      */
-    @ParameterizedTest
-    @CsvSource({
-        "0, Bully, 30, 30",
-        "1, ring, 11, 21",
-        "2, Chang–Roberts, 14, 14",
-        "3, Bully, 30, 30",
-        "4, ring, 55, 105",
-        "5, Chang–Roberts, 20, 20"
-    })
-    void giveTheWorstCasesByLiveNodes(int index, String algorithm, int messages, int withAcks) {
-        JsonNode row = study.required("worstByLiveNodes").required(index);
+    @Test
+    void giveTheWorstCasesByLiveNodes() {
+        JsonNode rows = study("1..2").required("worstByLiveNodes");
 
-        assertEquals(algorithm, row.required("algorithm").asString());
-        assertEquals(messages, row.required("messages").asDouble());
-        assertEquals(withAcks, row.required("withAcks").asDouble());
+        assertEquals(List.of(30, 11, 14, 30, 55, 20), column(rows, "messages"));
+        assertEquals(List.of(30, 21, 14, 30, 105, 20), column(rows, "withAcks"));
+    }
+
+    /**
+     * Bully has four starters after the crash, five false alarms, and all starters at once. The ring has four starters, and
+     * all at once. Chang–Roberts has rising and falling ids, a ring for each seed, and five starters.
+     */
+    @Test
+    void holdInEveryElectionOfEachSituation() {
+        JsonNode rows = study("1..2").required("situations");
+
+        assertEquals(List.of(4, 5, 1, 4, 1, 1, 1, 2, 5), column(rows, "elections"));
+        assertEquals(List.of(0, 0, 0, 0, 0, 0, 0, 0, 0), column(rows, "difference"));
+    }
+
+    private static List<Integer> column(JsonNode rows, String key) {
+        return rows.valueStream().map(row -> row.required(key).asInt()).toList();
     }
 }

@@ -7,6 +7,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithms.election.protocol.ProcessId;
+import dsim.algorithms.gcd.protocol.Announcing;
+import dsim.algorithms.gcd.protocol.Answering;
 import dsim.algorithms.gcd.protocol.Asking;
 import dsim.algorithms.gcd.protocol.Dialect;
 import dsim.algorithms.gcd.protocol.DialectOverrides;
@@ -307,6 +309,54 @@ class GroupCodecTest {
         for (String nonsense : new String[] {"80044b2a2e", "ff", "80048c05564f5445944e86942e", "636f730a"}) {
             assertThrows(MalformedMessageException.class, () -> heard(peer(Dialect.F22), nonsense));
         }
+    }
+
+    /** {@link PythonReadsTest} compares the bytes of each shape with CPython. */
+    @Test
+    void sendsEachGivenShapeAsItWouldImitateIt() {
+        ImmutableMap<ProcessId, Address> members = ImmutableMap.of(A, AT_A, B, AT_B);
+        for (Asking shape : Asking.values()) {
+            assertEquals(
+                    said(Dialect.F22, new Election(Optional.of(A), Optional.of(B), members, Optional.of(shape))),
+                    said(
+                            Optional.of(shape),
+                            Optional.empty(),
+                            Optional.empty(),
+                            new Election(Optional.of(A), Optional.of(B), members, Optional.empty())));
+        }
+        for (Answering shape : Answering.values()) {
+            assertEquals(
+                    said(Dialect.F22, new Ok(Optional.of(B), members, Optional.of(shape))),
+                    said(
+                            Optional.empty(),
+                            Optional.of(shape),
+                            Optional.empty(),
+                            new Ok(Optional.of(B), members, Optional.empty())));
+        }
+        for (Announcing shape : Announcing.values()) {
+            assertEquals(
+                    said(Dialect.F22, new Coordinator(Optional.of(B), Optional.of(A), members, Optional.of(shape))),
+                    said(
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(shape),
+                            new Coordinator(Optional.of(B), Optional.of(A), members, Optional.empty())));
+        }
+    }
+
+    private static String said(
+            Optional<Asking> asking,
+            Optional<Answering> answering,
+            Optional<Announcing> announcing,
+            GroupMessage message) {
+        Optional<DialectOverrides.Verb> usual = Optional.empty();
+        DialectOverrides overrides =
+                new DialectOverrides(usual, usual, usual, usual, usual, usual, asking, answering, announcing);
+        ByteSink out = new ByteSink();
+        GroupTransport.peer(new MessageFormat(Dialect.F22, 4, overrides))
+                .codec(SELF)
+                .encode(message, out);
+        return hex(out);
     }
 
     @Test
