@@ -1,9 +1,8 @@
-package dsim.scenarios.cli;
+package dsim.scenarios.cli.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

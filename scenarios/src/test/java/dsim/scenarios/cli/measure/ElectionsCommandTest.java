@@ -1,4 +1,4 @@
-package dsim.scenarios.cli;
+package dsim.scenarios.cli.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

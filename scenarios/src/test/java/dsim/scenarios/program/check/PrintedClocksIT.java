@@ -1,4 +1,4 @@
-package dsim.scenarios.program.watch;
+package dsim.scenarios.program.check;
 
 import static dsim.scenarios.testkit.ScriptedNodes.assertOutcome;
 

@@ -1,4 +1,4 @@
-package dsim.scenarios.program.watch;
+package dsim.scenarios.program.check;
 
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;

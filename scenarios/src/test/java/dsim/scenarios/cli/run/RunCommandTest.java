@@ -1,4 +1,4 @@
-package dsim.scenarios.cli;
+package dsim.scenarios.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,10 +1,10 @@
-package dsim.scenarios.program.watch;
+package dsim.scenarios.program.check;
 
 import static dsim.scenarios.testkit.ScriptedNodes.assertOutcome;
 
 import dsim.document.Status;
-import dsim.scenarios.program.watch.VerdictTableTest.Column;
-import dsim.scenarios.program.watch.VerdictTableTest.Row;
+import dsim.scenarios.program.check.VerdictTableTest.Column;
+import dsim.scenarios.program.check.VerdictTableTest.Row;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.testkit.ScriptedNodes;
 import java.io.IOException;
