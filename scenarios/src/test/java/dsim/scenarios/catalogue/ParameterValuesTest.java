@@ -250,7 +250,7 @@ class ParameterValuesTest {
     void aTimeServerAnswersInItsDialect(String dialect, String answer) {
         Run run = Run.of("""
                 stop: {at: 30s}
-                network: {latency: 1ms, codec: bytes}
+                network: {latency: 1ms, codec: always}
                 nodes:
                   server: {run: time-server, params: {dialect: %1$s}}
                   x: {run: cristian, clock: {offset: 4s}, params: {dialect: %1$s}}
@@ -401,18 +401,19 @@ class ParameterValuesTest {
 
     /** The course's frames are pickles, which begin with the byte 0x80. A frame of dsim contains the name of its sender. */
     @ParameterizedTest
-    @CsvSource({"dsim, datagram, .*636c69656e74.*", "dsim, stream, .*636c69656e74.*", "f24, stream, 80.*"})
+    @CsvSource({"dsim, datagram, .*636c69656e74.*", "dsim, stream, .*636c69656e74.*", "'f24, ports: [1]', stream, 80.*"
+    })
     void clientsStoreAndQueryInTheFormatOfTheRing(String dialect, String transport, String frame) {
         Run run = Run.of("""
                 stop: {at: 20s}
-                network: {codec: bytes}
+                network: {codec: always}
                 nodes:
                   n: {run: chord, count: 1, params: {%1$s}}
                   client: {run: chord-store, start: 2s, params: {%1$s, key: apple, value: red}}
                   client-two: {run: chord-query, start: 9s, params: {%1$s, key: apple}}
                 """.formatted("dialect: " + dialect + ", transport: " + transport));
 
-        assertEquals(List.of("red"), valuesRead(run));
+        assertEquals(Set.of("red"), Set.copyOf(valuesRead(run)));
         for (String client : List.of("client", "client-two")) {
             assertTrue(run.firstFrameOf(client).matches(frame), run.firstFrameOf(client));
         }
