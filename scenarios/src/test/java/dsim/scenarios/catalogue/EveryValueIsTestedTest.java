@@ -114,8 +114,9 @@ class EveryValueIsTestedTest {
             chord | rules | classroom | RingTest#updatesAllFingerTablesWhenANodeJoinsInTheClassroom
             chord | identifiers | address | ChordNodeWithVirtualMembersTest#hashesItsAddressAndTheNumberOfEachFurtherMember
             chord | identifiers | random | ChordNodeChurnTest#drawsEachNewIdentifierIfIdentifiersAreRandom
-            chord chord-store chord-query | dialect | dsim f24 | ParameterValuesTest#clientsStoreAndQueryInTheFormatOfTheRing
-            chord-store chord-query | transport | datagram stream | ParameterValuesTest#clientsStoreAndQueryInTheFormatOfTheRing
+            chord chord-store chord-query | dialect | dsim | ParameterValuesTest#clientsStoreAndQueryInDsimsFormat
+            chord chord-store chord-query | dialect | f24 | ParameterValuesTest#ringAndClientsSendPicklesInTheCoursesFormat
+            chord-store chord-query | transport | datagram stream | ParameterValuesTest#clientsStoreAndQueryInDsimsFormat
 
             torrent-peer torrent-client | selection | rarest | DownloadTest#takesRarerPiecesFirstAndForgetsPeersThatHaveLeft
             torrent-peer torrent-client | selection | random in-order | DownloadTest#ignoresRarityUnlessItTakesTheRarest

@@ -399,24 +399,38 @@ class ParameterValuesTest {
         return starts.subList(0, 300);
     }
 
-    /** The course's frames are pickles, which begin with the byte 0x80. A frame of dsim contains the name of its sender. */
+    /** A frame of dsim contains the name of its sender. */
     @ParameterizedTest
-    @CsvSource({"dsim, datagram, .*636c69656e74.*", "dsim, stream, .*636c69656e74.*", "'f24, ports: [1]', stream, 80.*"
-    })
-    void clientsStoreAndQueryInTheFormatOfTheRing(String dialect, String transport, String frame) {
-        Run run = Run.of("""
+    @ValueSource(strings = {"datagram", "stream"})
+    void clientsStoreAndQueryInDsimsFormat(String transport) {
+        Run run = ringWithClients("dialect: dsim, transport: " + transport);
+
+        assertEquals(Set.of("red"), Set.copyOf(valuesRead(run)));
+        for (String node : List.of("n1", "store", "query")) {
+            String name = HexFormat.of().formatHex(node.getBytes(StandardCharsets.US_ASCII));
+            assertTrue(run.firstFrameOf(node).contains(name), node);
+        }
+    }
+
+    /** A pickle begins with the byte 0x80. The course's nodes all run on 127.0.0.1, so only a live ring gets beyond the lookup. */
+    @Test
+    void ringAndClientsSendPicklesInTheCoursesFormat() {
+        Run run = ringWithClients("dialect: f24, ports: [1]");
+
+        for (String node : List.of("n1", "store", "query")) {
+            assertEquals("80", run.firstFrameOf(node).substring(0, 2), node);
+        }
+    }
+
+    private static Run ringWithClients(String format) {
+        return Run.of("""
                 stop: {at: 20s}
                 network: {codec: always}
                 nodes:
                   n: {run: chord, count: 1, params: {%1$s}}
-                  client: {run: chord-store, start: 2s, params: {%1$s, key: apple, value: red}}
-                  client-two: {run: chord-query, start: 9s, params: {%1$s, key: apple}}
-                """.formatted("dialect: " + dialect + ", transport: " + transport));
-
-        assertEquals(Set.of("red"), Set.copyOf(valuesRead(run)));
-        for (String client : List.of("client", "client-two")) {
-            assertTrue(run.firstFrameOf(client).matches(frame), run.firstFrameOf(client));
-        }
+                  store: {run: chord-store, start: 2s, params: {%1$s, key: apple, value: red}}
+                  query: {run: chord-query, start: 9s, params: {%1$s, key: apple}}
+                """.formatted(format));
     }
 
     private static List<String> valuesRead(Run run) {
