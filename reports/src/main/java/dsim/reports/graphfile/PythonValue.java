@@ -31,6 +31,10 @@ record PythonValue(Kind kind, String word, List<PythonValue> items) {
         return kind == Kind.WORD;
     }
 
+    int words() {
+        return isWord() ? 1 : items.stream().mapToInt(PythonValue::words).sum();
+    }
+
     /** The value as the name of a node. An address becomes {@code host:port}. */
     String name() {
         return isWord() ? word : items.stream().map(PythonValue::name).collect(Collectors.joining(":"));

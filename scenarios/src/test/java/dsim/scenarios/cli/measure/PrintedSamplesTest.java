@@ -120,6 +120,34 @@ class PrintedSamplesTest {
         assertEquals(fit(degrees), fit(title + "\n" + degrees, "--column", "2"));
     }
 
+    @Test
+    void takesNoSettingsForALongLineOfData() throws IOException {
+        String settings = "settings: {'n': 60, 'm': 2, 'seed': 1}\n";
+
+        assertEquals(fit(rows("V", "\n")), fit(settings + rows("V", " "), "--column", "all"));
+        assertRefused(rows("V", " ") + "\n" + settings);
+        assertRefused(settings + "[" + rows("(K, V)", ", ") + "]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"K: V", "'pK': V"})
+    void takesNoDictionariesOfRoundsForEdges(String pair) throws IOException {
+        assertRefused(lines(3, round -> "Round " + round + " degrees: {" + rows(pair, ", ") + "}"));
+    }
+
+    @Test
+    void readsEdgesBelowSettings() throws IOException {
+        String edges = rows("K V", "\n");
+
+        assertEquals(fit(edges, "--edges"), fit("settings: {'n': 60, 'm': 2}\n" + edges));
+    }
+
+    @Test
+    void findsTheCountsOfPairsByTheirHeader() throws IOException {
+        assertEquals(
+                fit(rows("K V", "\n"), "--counts"), fit("('count', 'degree')\n" + rows("(V, K)", "\n"), "--counts"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Peer 6K neighbours: ['127.0.0.1:6001']", "Peer 6K joined", "the peer\t6K"})
     void fitsPortsOnlyOnRequest(String form) throws IOException {
