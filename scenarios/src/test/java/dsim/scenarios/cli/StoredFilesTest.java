@@ -60,6 +60,7 @@ class StoredFilesTest {
     private static final String EIGHTEENTH = "0.17.0";
     private static final String NINETEENTH = "0.18.0";
     private static final String TWENTIETH = "0.19.0";
+    private static final String TWENTY_FIRST = "0.20.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     /** The files of each release that replay as identical, and need no program. */
@@ -169,6 +170,7 @@ class StoredFilesTest {
                             "gcd-connections-fail")
                     .putAll(NINETEENTH, "three", "three/events.jsonl", "berkeley-times", "chord-ids", "shortened")
                     .putAll(TWENTIETH, "three", "three/events.jsonl", "split-brain")
+                    .putAll(TWENTY_FIRST, "three", "three/events.jsonl", "three.html", "late-listed-node")
                     .build();
 
     @TempDir
@@ -375,6 +377,31 @@ class StoredFilesTest {
         assertEquals(announcements, messages.required("Coordinator").asInt());
     }
 
+    /** The page and the folder were written by the same run. */
+    @Test
+    void includeAPageThatIsASavedRun() throws IOException {
+        String digest = JsonMapper.shared()
+                .readTree(read(TWENTY_FIRST + "/three/run.json"))
+                .required("digest")
+                .asString();
+
+        assertEquals(
+                digest,
+                identicalReplay(TWENTY_FIRST, "three.html").required("digest").asString());
+        run("replay", TWENTY_FIRST + "/three.html", "--against", TASK)
+                .assertSays(ExitCode.OK, "1 of 1 records accepted");
+    }
+
+    /** The leader announces itself to the two other programs, in texts that end with a zero byte. */
+    @Test
+    void keepTheLinksOfZeroEndedTexts() {
+        PythonLab.assumePython();
+
+        JsonNode report = identicalReplay(TWENTY_FIRST, "zero-ended-rule", "--run-programs");
+
+        assertEquals(2, report.at("/metrics/overlay.edges/value").asInt());
+    }
+
     /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
     private JsonNode identicalReplay(String release, String... arguments) {
         Shell.Said said = Shell.in(provide(release))
@@ -440,7 +467,8 @@ class StoredFilesTest {
                 SEVENTEENTH,
                 EIGHTEENTH,
                 NINETEENTH,
-                TWENTIETH
+                TWENTIETH,
+                TWENTY_FIRST
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -468,7 +496,8 @@ class StoredFilesTest {
                 SEVENTEENTH,
                 EIGHTEENTH,
                 NINETEENTH,
-                TWENTIETH
+                TWENTIETH,
+                TWENTY_FIRST
             })
     void includeAJournalThatOpens(String release) {
         run("replay", release + "/journal.jsonl")
