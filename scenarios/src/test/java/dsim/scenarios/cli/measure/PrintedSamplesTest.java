@@ -135,6 +135,21 @@ class PrintedSamplesTest {
         assertRefused(lines(3, round -> "Round " + round + " degrees: {" + rows(pair, ", ") + "}"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"K V", "pK pV"})
+    void readsEdgesWithAColonBeforeTheirAttributes(String edge) throws IOException {
+        assertEquals(fit(rows(edge, "\n"), "--edges"), fit(rows(edge + " : {'weight': 2}", "\n")));
+    }
+
+    @Test
+    void readsAFewDegreesBelowASummary() throws IOException {
+        String degrees = "{'a': 1, 'b': 1, 'c': 2, 'd': 1, 'e': 5, 'f': 3}";
+
+        assertEquals(
+                fit("1\n1\n2\n1\n5\n3\n"),
+                fit("Number of peers: 6\nLargest degree seen: 5\nDegrees of the peers: " + degrees));
+    }
+
     @Test
     void readsEdgesBelowSettings() throws IOException {
         String edges = rows("K V", "\n");
