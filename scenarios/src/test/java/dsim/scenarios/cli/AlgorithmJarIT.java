@@ -87,9 +87,12 @@ class AlgorithmJarIT {
         }
     }
 
-    /** The record gets another result of its check, as if the check had missed events. */
+    /**
+     * The record gets another result of its check, as if the check had missed events. It is an {@code eventually}, which
+     * revision 48 has corrected too.
+     */
     @ParameterizedTest
-    @ValueSource(ints = {39, 40})
+    @ValueSource(ints = {39, 40, 48})
     void aReplayNamesTheCorrectionOfOwnChecksOnlyForAnOlderRecord(int revision) throws IOException {
         String saved = "revision" + revision;
         out(ExitCode.OK, "--algorithms", "broadcast.jar", "run", "broadcast-all-informed", "--out", saved);
@@ -110,7 +113,8 @@ class AlgorithmJarIT {
         Shell.Said said = Shell.in(directory).run("--algorithms", "broadcast.jar", "replay", saved, "--json");
 
         assertEquals(revision < 40, said.out().contains("revision 40"), said.out() + said.err());
-        assertEquals(revision < 40, said.exitCode() == ExitCode.OK, said.err());
+        assertEquals(revision < 48, said.out().contains("revision 48"), said.out() + said.err());
+        assertEquals(revision < 48, said.exitCode() == ExitCode.OK, said.err());
     }
 
     @Test
