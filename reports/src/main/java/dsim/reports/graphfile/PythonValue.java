@@ -2,7 +2,6 @@ package dsim.reports.graphfile;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A value as Python prints it.
@@ -32,9 +31,9 @@ record PythonValue(Kind kind, String word, List<PythonValue> items) {
         return kind == Kind.WORD;
     }
 
-    /** The words of this value, at any depth. */
-    Stream<String> words() {
-        return isWord() ? Stream.of(word) : items.stream().flatMap(PythonValue::words);
+    /** The number of words in this value, at any depth. */
+    int words() {
+        return isWord() ? 1 : items.stream().mapToInt(PythonValue::words).sum();
     }
 
     /** The value as the name of a node. An address becomes {@code host:port}. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** What a program has printed gives the same fit as the plain file of the same numbers, or it is refused. */
+/** Printed output gives the same fit as a plain file of the same numbers, or dsim refuses it. */
 class PrintedSamplesTest {
 
     private static final int NODES = 120;
@@ -136,9 +136,36 @@ class PrintedSamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"K V", "pK pV"})
+    @ValueSource(strings = {"V K :", "pV pK :", "V K:", "pV -> pK:", "localhost:6V localhost:6K :"})
     void readsEdgesWithAColonBeforeTheirAttributes(String edge) throws IOException {
-        assertEquals(fit(rows(edge, "\n"), "--edges"), fit(rows(edge + " : {'weight': 2}", "\n")));
+        assertEquals(fit(rows("V K", "\n"), "--edges"), fit(rows(edge + " {'weight': 2}", "\n")));
+    }
+
+    /** The ends are recognized by their common nodes, so each node is linked to the two nodes after it. */
+    @Test
+    void readsEdgesWithAWordBeforeThemAndAColonAfterThem() throws IOException {
+        String edges = lines(2 * NODES, edge -> edge / 2 + " " + (edge / 2 + 1 + edge % 2));
+
+        assertEquals(fit(edges, "--edges"), fit(edges.replaceAll("(?m)^.+$", "Edge $0: {'weight': 2}")));
+    }
+
+    @Test
+    void takesNoHubForTheLabelOfDictionaries() throws IOException {
+        String edges = "alice bob\nalice carol\nalice dave\nalice eve\nbob carol\n";
+
+        assertEquals(fit(edges, "--edges"), fit(edges.replace("\n", " : {'weight': 2}\n")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"edges: [('a', 'b'), ('a', 'c'), ('b', 'c')]", "p0=3 p1=1 p2=1 p3=1", "0-1 0-2 0-3 1-2"})
+    void takesNoSettingsForDataWithoutPlainNumbers(String data) throws IOException {
+        assertRefused("config: {'n': 200, 'm': 2, 'seed': 1}\n" + data);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Frequency distribution:", "Frequency table", "Sorted degrees:"})
+    void takesNoTitleForTheHeaderOfCounts(String title) throws IOException {
+        assertEquals(fit(rows("K V", "\n"), "--counts"), fit(title + "\n" + rows("(K, V)", "\n"), "--counts"));
     }
 
     @Test
