@@ -136,7 +136,7 @@ class PrintedSamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"V K :", "pV pK :", "V K:", "pV -> pK:", "localhost:6V localhost:6K :"})
+    @ValueSource(strings = {"V K :", "pV pK :", "V K:", "V: K:", "V\tK:", "pV -> pK:", "localhost:6V localhost:6K :"})
     void readsEdgesWithAColonBeforeTheirAttributes(String edge) throws IOException {
         assertEquals(fit(rows("V K", "\n"), "--edges"), fit(rows(edge + " {'weight': 2}", "\n")));
     }
@@ -162,10 +162,30 @@ class PrintedSamplesTest {
         assertRefused("config: {'n': 200, 'm': 2, 'seed': 1}\n" + data);
     }
 
+    /** "Frequency table" is a title above values and counts, but "frequency k" is a header above counts and values. */
     @ParameterizedTest
-    @ValueSource(strings = {"Frequency distribution:", "Frequency table", "Sorted degrees:"})
-    void takesNoTitleForTheHeaderOfCounts(String title) throws IOException {
-        assertEquals(fit(rows("K V", "\n"), "--counts"), fit(title + "\n" + rows("(K, V)", "\n"), "--counts"));
+    @ValueSource(strings = {"Frequency distribution:", "Sorted degrees:", "frequency k", "('count', 'k')"})
+    void asksForTheValuesIfOnlyOneWordPutsTheCountsFirst(String title) throws IOException {
+        List<Double> expected = fit(rows("K V", "\n"), "--counts");
+        String valuesFirst = title + "\n" + rows("(K, V)", "\n");
+
+        assertEquals(ExitCode.USAGE, run(valuesFirst, "--counts").exitCode());
+        assertEquals(expected, fit(valuesFirst, "--counts", "--column", "1"));
+        assertEquals(expected, fit(title + "\n" + rows("(V, K)", "\n"), "--counts", "--column", "2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"degree count, K, V", "count degree, V, K", "Degree distribution:, K, V"})
+    void followsAClearHeaderOfCounts(String header, String first, String second) throws IOException {
+        assertEquals(
+                fit(rows("K V", "\n"), "--counts"),
+                fit(header + "\n" + rows("(" + first + ", " + second + ")", "\n"), "--counts"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Round #/30: ", "Round # (n=120): ", "n=120, m=#: ", "Round #:  "})
+    void takesNoLabelsWithSeveralNumbersForEdges(String label) throws IOException {
+        assertRefused(lines(30, round -> label.replace("#", Integer.toString(round)) + "{" + rows("K: V", ", ") + "}"));
     }
 
     @Test
