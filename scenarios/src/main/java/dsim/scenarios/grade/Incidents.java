@@ -71,9 +71,6 @@ final class Incidents implements StepListener, StateSink {
     }
 
     @Override
-    public void onStep(Address node, boolean hasDeadline) {}
-
-    @Override
     public void onPreemption(int threads) {
         hasSwitchedThreads |= threads > 1;
         if (hasSwitchedThreads) {

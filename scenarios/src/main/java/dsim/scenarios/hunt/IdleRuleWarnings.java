@@ -1,6 +1,5 @@
 package dsim.scenarios.hunt;
 
-import dsim.actor.Address;
 import dsim.scenarios.program.StepListener;
 import dsim.trace.TraceEvent;
 import java.util.List;
@@ -25,9 +24,6 @@ public final class IdleRuleWarnings implements StepListener {
     public void onIdleRules(List<String> ofRun) {
         warnings = ofRun;
     }
-
-    @Override
-    public void onStep(Address node, boolean hasDeadline) {}
 
     @Override
     public void on(TraceEvent event) {}

@@ -1,6 +1,5 @@
 package dsim.scenarios.hunt;
 
-import dsim.actor.Address;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.Variation;
 import dsim.trace.TraceEvent;
@@ -20,9 +19,6 @@ public final class RelevantVariations implements StepListener {
     public void onRelevant(Set<Variation> relevant) {
         variations.addAll(relevant);
     }
-
-    @Override
-    public void onStep(Address node, boolean hasDeadline) {}
 
     @Override
     public void on(TraceEvent event) {}

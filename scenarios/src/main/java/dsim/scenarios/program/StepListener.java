@@ -19,7 +19,7 @@ public interface StepListener extends TraceSink {
      *
      * @param hasDeadline whether one of them continues at some time by itself
      */
-    void onStep(Address node, boolean hasDeadline);
+    default void onStep(Address node, boolean hasDeadline) {}
 
     /** Called when a program with so many threads is interrupted between two steps. */
     default void onPreemption(int threads) {}
