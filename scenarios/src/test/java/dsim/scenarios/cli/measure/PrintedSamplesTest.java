@@ -136,7 +136,9 @@ class PrintedSamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"V K :", "pV pK :", "V K:", "V: K:", "V\tK:", "pV -> pK:", "localhost:6V localhost:6K :"})
+    @ValueSource(
+            strings = {"V K :", "pV pK :", "V K:", "V: K:", "V K: ", "V\tK:", "pV -> pK:", "localhost:6V localhost:6K :"
+            })
     void readsEdgesWithAColonBeforeTheirAttributes(String edge) throws IOException {
         assertEquals(fit(rows("V K", "\n"), "--edges"), fit(rows(edge + " {'weight': 2}", "\n")));
     }
@@ -147,6 +149,26 @@ class PrintedSamplesTest {
         String edges = lines(2 * NODES, edge -> edge / 2 + " " + (edge / 2 + 1 + edge % 2));
 
         assertEquals(fit(edges, "--edges"), fit(edges.replaceAll("(?m)^.+$", "Edge $0: {'weight': 2}")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'ipv4': True}", "{'rtt_p50': 16, 'up': True}", "{0: {'weight': 2}, 1: {'weight': 3}}"})
+    void readsEdgesWhoseAttributesHaveDigitsInTheirKeys(String attributes) throws IOException {
+        assertEquals(fit(rows("V K", "\n"), "--edges"), fit(rows("pV pK : " + attributes, "\n")));
+    }
+
+    @Test
+    void countsALoneColonBetweenTheEndsAsAColumn() throws IOException {
+        assertEquals(
+                fit(rows("V K", "\n"), "--edges"),
+                fit(rows("V : K : {'weight': 2}", "\n"), "--edges", "--column", "1,3"));
+    }
+
+    @Test
+    void readsTheWeightedEdgesOfAHubWithoutANumber() throws IOException {
+        String edges = rows("seed peerK", "\n") + "\npeer1 peer2\npeer1 peer3\npeer1 peer4\n";
+
+        assertEquals(fit(edges, "--edges"), fit(edges.replace("\n", " : {'weight': 2}\n")));
     }
 
     @Test
@@ -175,11 +197,9 @@ class PrintedSamplesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"degree count, K, V", "count degree, V, K", "Degree distribution:, K, V"})
-    void followsAClearHeaderOfCounts(String header, String first, String second) throws IOException {
-        assertEquals(
-                fit(rows("K V", "\n"), "--counts"),
-                fit(header + "\n" + rows("(" + first + ", " + second + ")", "\n"), "--counts"));
+    @ValueSource(strings = {"degree count", "Degree distribution:", "Frequency of each degree:"})
+    void readsValuesAndThenCountsBelowOtherTitles(String title) throws IOException {
+        assertEquals(fit(rows("K V", "\n"), "--counts"), fit(title + "\n" + rows("(K, V)", "\n"), "--counts"));
     }
 
     @ParameterizedTest
