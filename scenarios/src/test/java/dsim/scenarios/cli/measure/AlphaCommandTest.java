@@ -302,6 +302,25 @@ class AlphaCommandTest {
         assertTrue(text.contains("  preferential, a = -1  ") && text.contains("  top-half-exclusive *  "), text);
     }
 
+    /** The degrees of 200 peers. With 100 samples they pass for a power law, and with 1,000 samples they do not. */
+    @Test
+    void testsAFileAsPowerlawDoes() throws IOException {
+        Files.writeString(
+                directory.resolve("degrees.csv"),
+                "degree,count 2,94 3,48 4,20 5,10 6,5 7,2 8,3 10,2 11,3 12,2 13,2 14,1 15,1 16,2 17,1 18,2 21,1 24,1"
+                        .replace(' ', '\n'));
+        String[] powerlaw = {"measure", "powerlaw", "degrees.csv", "--json"};
+
+        JsonNode usual = JSON.readTree(shell.run(powerlaw).out()).get("p");
+        JsonNode few = JSON.readTree(
+                        shell.run(join(powerlaw, "--bootstrap", "100")).out())
+                .get("p");
+
+        assertNotEquals(usual, few);
+        assertEquals(usual, json("degrees.csv").at("/overlays/0/p"));
+        assertEquals(few, json("degrees.csv", "--bootstrap", "100").at("/overlays/0/p"));
+    }
+
     @Test
     void rejectsInvalidOptions() {
         assertRefused(
