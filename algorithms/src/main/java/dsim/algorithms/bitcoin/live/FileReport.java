@@ -35,10 +35,8 @@ public final class FileReport {
         boolean isShipped = file.name().equals(SHIPPED);
         Optional<byte[]> key = isShipped ? Optional.empty() : file.sibling(BlockFile.KEY_FILE);
         byte[] content = isShipped ? shipped(options) : file.bytes();
-        boolean hasMagic = false;
         try {
             BlockFile blocks = BlockFile.of(BlockFile.decoded(content, key.orElse(new byte[0])));
-            hasMagic = blocks.network().isPresent();
             if (options.saveBlocks()) {
                 return SavedBlocks.save(MainBlocks.verified(blocks));
             }
@@ -54,7 +52,7 @@ public final class FileReport {
         } catch (MalformedMessageException e) {
             throw new IllegalArgumentException(
                     e.getMessage()
-                            + (hasMagic || key.isPresent()
+                            + (key.isPresent() || !BlockFile.mayBeObfuscated(content)
                                     ? ""
                                     : "; a block file of a current node can be read only with the file "
                                             + BlockFile.KEY_FILE + " beside it"),
