@@ -32,6 +32,7 @@ public final class PriceFeed implements AlgorithmProvider {
                 .revision(
                         2, "the columns units, bid and ask of a table of rates are used, and its day numbers are dates")
                 .revision(3, "both directions of a pair with a spread travel in the same datagram")
+                .revision(4, "a table of rates is sorted by its Unix times")
                 .server()
                 .report("script", UnfinishedScript::new)
                 .narrator(FeedNarration.SENTENCES)

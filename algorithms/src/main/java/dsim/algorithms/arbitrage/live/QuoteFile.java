@@ -49,7 +49,7 @@ public final class QuoteFile {
         }
         QuoteTable table = QuoteTable.read(text);
         file.summarize(table.summary());
-        return scripted(table.script().rows(), instant(table.originMicros()));
+        return scripted(table.script().sortedByUnixTimes().rows(), instant(table.originMicros()));
     }
 
     /** Rows that arrive at the same time are one message. */

@@ -2,6 +2,7 @@ package dsim.algorithms.pricefeed.protocol;
 
 import static dsim.algorithm.Param.Unit.RATIO;
 
+import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
 import dsim.algorithm.advice.Scripted;
 import dsim.algorithms.pricefeed.market.Quote;
@@ -54,7 +55,9 @@ public record FeedConfig(
                 value = "with 'repeat', a subscriber that asks again after this pause counts as a new subscriber",
                 byDefault = "5s",
                 absent = "never")
-        Optional<Duration> repeatAfter)
+        Optional<Duration> repeatAfter,
+
+        @Corrects(revision = 4) boolean sortsUnixTimes)
         implements Scripted {
 
     /** The number of steps of a planted cycle. */
@@ -87,6 +90,9 @@ public record FeedConfig(
 
     public FeedConfig {
         script.ifPresent(each -> each.rows().forEach(row -> checkFits(layout, row.quote())));
+        if (sortsUnixTimes) {
+            script = script.map(QuoteScript::sortedByUnixTimes);
+        }
     }
 
     @Override

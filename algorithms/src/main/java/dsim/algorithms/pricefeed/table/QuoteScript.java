@@ -1,10 +1,15 @@
 package dsim.algorithms.pricefeed.table;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.reports.table.CleanTable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +23,9 @@ import java.util.stream.Collectors;
 public record QuoteScript(ImmutableList<Row> rows) {
 
     public static final int MOST = 1_000_000;
+
+    /** Times of nine or more digits in seconds, from March 1973 on, are Unix times. */
+    private static final long UNIX_MICROS_MIN = 100_000_000_000_000L;
 
     /**
      * One row. Both times are relative to the same origin.
@@ -39,6 +47,40 @@ public record QuoteScript(ImmutableList<Row> rows) {
     }
 
     /**
+     * The script in the order of its Unix times, since tables list the newest quote first, or one market after another.
+     * Other times keep their order, and so does the log of a feed with late quotes.
+     */
+    public QuoteScript sortedByUnixTimes() {
+        if (!hasUnixTimes() || hasLateQuotes()) {
+            return this;
+        }
+        return new QuoteScript(rows.stream()
+                .map(row -> new Row(row.quote().micros(), row.quote()))
+                .sorted(Comparator.comparingLong(Row::arrivesMicros))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    boolean hasUnixTimes() {
+        return rows.stream().allMatch(row -> row.quote().micros() >= UNIX_MICROS_MIN);
+    }
+
+    /** Whether the times within markets go both forward and back. */
+    private boolean hasLateQuotes() {
+        Map<List<Currency>, Long> previous = new HashMap<>();
+        boolean goesForward = false;
+        boolean goesBack = false;
+        for (Row row : rows) {
+            Quote quote = row.quote();
+            Long before = previous.put(List.of(quote.base(), quote.in()), quote.micros());
+            if (before != null) {
+                goesForward |= quote.micros() > before;
+                goesBack |= quote.micros() < before;
+            }
+        }
+        return goesForward && goesBack;
+    }
+
+    /**
      * Parses a script in a scenario or recording. There, every {@code #} begins a comment, and the usual heading is
      * skipped.
      *
@@ -53,7 +95,8 @@ public record QuoteScript(ImmutableList<Row> rows) {
     }
 
     /**
-     * Converts a user's table to the text that {@link #parse} reads.
+     * Converts a user's table to the text that {@link #parse} reads. Rows with Unix times keep their order, so that the
+     * text equals the text in earlier records of the same table.
      *
      * @throws IllegalArgumentException with line, column and the expected syntax
      */

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /**
  * The quotes in a user's table, which has a row for each quote or a column for each currency.
  *
- * @param originMicros the time from which a report counts: the first date, or 0 if times are numbers
+ * @param script the quotes, which are not yet {@linkplain QuoteScript#sortedByUnixTimes sorted by Unix times}
+ * @param originMicros the time from which a report counts: the first date or Unix time, or else 0
  * @param summary what was read and what was left out
  * @param isPlain whether nothing was left out or assumed, so that the summary is no reason for a warning
  */

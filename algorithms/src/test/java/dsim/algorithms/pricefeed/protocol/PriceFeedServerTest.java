@@ -39,7 +39,7 @@ class PriceFeedServerTest {
 
     private static FeedConfig config(Layout layout, FeedConfig.Cycle cycle, Optional<QuoteScript> script) {
         return new FeedConfig(
-                layout, SECOND, Duration.ofSeconds(19), 1, cycle, 0, 0.5, script, false, false, Optional.empty());
+                layout, SECOND, Duration.ofSeconds(19), 1, cycle, 0, 0.5, script, false, false, Optional.empty(), true);
     }
 
     private PriceFeedServer feed() {
@@ -82,7 +82,8 @@ class PriceFeedServerTest {
                         Optional.empty(),
                         anyHost,
                         false,
-                        Optional.empty()),
+                        Optional.empty(),
+                        true),
                 context);
 
         feed.onMessage(Address.of(from, 1234), new Subscribe(Address.of(to, 4711)));
@@ -206,7 +207,8 @@ class PriceFeedServerTest {
                         script,
                         false,
                         true,
-                        Optional.empty()),
+                        Optional.empty(),
+                        true),
                 context);
 
         feed.onMessage(ASKER, new Subscribe(THERE));
@@ -231,7 +233,8 @@ class PriceFeedServerTest {
                         script,
                         false,
                         true,
-                        Optional.of(Duration.ofSeconds(5))),
+                        Optional.of(Duration.ofSeconds(5)),
+                        true),
                 context);
 
         feed.onMessage(ASKER, new Subscribe(THERE));

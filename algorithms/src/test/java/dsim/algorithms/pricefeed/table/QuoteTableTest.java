@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -143,5 +144,32 @@ class QuoteTableTest {
 
         assertEquals(!warns, table.isPlain());
         assertEquals(warns, table.summary().contains("'EUR' and '" + code + "'"), table.summary());
+    }
+
+    /** Each row is a time and a market, and a row's price is its position in the file. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1930348800,EUR~1930348802,EUR~1930348800,GBP~1930348801,GBP | 1 3 4 2 | 1930348800
+            1930348802000,EUR~1930348801000,EUR~1930348801000,GBP       | 2 3 1   | 1930348801
+            915408002,EUR~915408001,GBP                                 | 2 1     | 915408001
+            1930348801,EUR~1930348802,EUR~1930348800,EUR                | 1 2 3   | 1930348801
+            1930348801,EUR~1930348802,EUR~1930348802,GBP~1930348801,GBP | 1 2 3 4 | 1930348801
+            1,EUR~3,EUR~1,GBP~2,GBP                                     | 1 2 3 4 | 0
+            """)
+    void sortsByUnixTimesUnlessQuotesAreLate(String rows, String order, long originSeconds) {
+        StringBuilder text = new StringBuilder("time,base,quote,price\n");
+        int position = 1;
+        for (String row : rows.split("~", -1)) {
+            text.append(row + ",USD," + position++ + "\n");
+        }
+
+        QuoteTable table = QuoteTable.read(text.toString());
+
+        assertEquals(
+                order,
+                table.script().sortedByUnixTimes().rows().stream()
+                        .map(row -> Long.toString(Math.round(row.quote().price())))
+                        .collect(Collectors.joining(" ")));
+        assertEquals(originSeconds * 1_000_000, table.originMicros());
     }
 }
