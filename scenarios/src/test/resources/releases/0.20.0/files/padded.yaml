@@ -1,0 +1,3 @@
+stop: {at: 2s}
+nodes: {p: {python: "padded.py {n}", count: 2}}
+measure: [messages.by-type]
