@@ -156,7 +156,7 @@ class ExerciseTermsLawTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            chord --bits 4 --ids 3,7,11,14 --key 6 --until 50s                | no lookup of your keys | finds the owner
+            chord --bits 4 --ids 3,7,11,14 --key 6 --until 50s                | no lookup of your keys | owns the key
             chord --bits 4 --ids 3,7,11,14 --key 6 --starter 7 --crash 7@60s  | it starts nothing      | lime
             chord --bits 4 --ids 1,5,7,10,13 --key 8                          | add --successors 1     | lime
             chord --bits 4 --ids 1,5,7,10,13 --key 8 --successors 1           | 1 → 5 → 7 → 10         | add --successors
@@ -200,7 +200,7 @@ class ExerciseTermsLawTest {
             berkeley --clock 12:55,13:05,13:00       | 13:00:00 | 0
             berkeley --clock 1:00am,11:00am          | 06:00:00 | 0
             chord --bits 6 --ids 8,42,56 --key K54   | K54      | 1
-            chord --bits 6 --ids 8,42,56 --key 54    | owner 56 | 0
+            chord --bits 6 --ids 8,42,56 --key 54    | 56 owns  | 0
             chord --nodes 3 --key 6,10,15            | 6,10,15  | 1
             """)
     void aSecondReadingGetsAWarning(String line, String result, int warnings) {

@@ -30,7 +30,7 @@ class LabWarningsTest {
             berkeley-lab --set nodes.master.params.every=1s | --partition master@10s | completes no round
             berkeley-lab --set nodes.kmc.params.every=1min | --partition master@10s | completes no round
             berkeley-lab               | --loss 30% --seed 8                | differ by up to
-            gossip-lab --nodes 5       | --partition peer5@1s+80s           | peer5 joins late, and is excused from 40 of 50
+            gossip-lab --nodes 5       | --partition peer5@1s+80s           | peer5 joined late, so it need not get earlier messages
             gossip-lab --seed 778      | --crash seed1@100s+2s --until 200s | no seed removes it, and nobody tells seed3
             raft-leader-crash          | --partition n1@1ms                 | but n1 has not reached entry 2
             arbitrage-three-step-loops | --loss 50%                         | arbitrage.recall is

@@ -59,13 +59,15 @@ public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures fai
         if (late.isEmpty()) {
             return Answer.of();
         }
-        long most = late.get(0).missed();
-        String sentence = (late.size() == 1 ? "" : "Latecomers ")
-                + WordList.of(late.stream().map(each -> each.peer().host()).toList(), 2)
-                + (late.size() == 1 ? " joins late, and is excused from " : " are excused from up to ")
-                + Numbers.grouped(most)
+        String names = WordList.of(late.stream().map(each -> each.peer().host()).toList(), 2);
+        String excuse = late.size() == 1
+                ? names + " joined late, so it need not get earlier messages."
+                : Numbers.counted(late.size(), "peer") + " joined late, so they need not get earlier messages.";
+        String extent = names + (late.size() == 1 ? " may miss " : " may miss up to ")
+                + Numbers.grouped(late.get(0).missed())
                 + " of " + Numbers.counted(deliveries.originated(), "message") + ".";
-        return doLatecomersMatter() ? Answer.of(sentence) : Emphasis.DETAIL.of(sentence);
+        return Answer.in(List.of(
+                doLatecomersMatter() ? Answer.of(excuse) : Emphasis.DETAIL.of(excuse), Emphasis.DETAIL.of(extent)));
     }
 
     private Answer undetectedCrashes() {

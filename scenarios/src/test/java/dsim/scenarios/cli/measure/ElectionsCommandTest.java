@@ -143,8 +143,10 @@ class ElectionsCommandTest {
                     .findFirst()
                     .orElseThrow();
             assertTrue(first.endsWith(" 20"), first);
-            assertTrue(form.contains("4m + 1"), form);
         }
+        assertTrue(whole.contains("4m + 1"), whole);
+        assertTrue(page.contains("4m + 1"), page);
+        assertTrue(measure("--sizes", "4", "--json").out().contains("4m + 1"));
     }
 
     @Test
