@@ -1,9 +1,12 @@
 package dsim.scenarios.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -47,11 +50,54 @@ class AlphaAgreementLawTest {
 
         assertAgreement(study, rows, "yes");
         assertShare("theory", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaLaw", theory));
+    }
+
+    /** These joins overlap: a peer needs about 60 ms to make its links. */
+    @ParameterizedTest
+    @CsvSource({"0, 3", "1, 3.5"})
+    void studentsOfTheirOwnScenarioConfirmTheory(int attractiveness, double theory) throws IOException {
+        writeScenario(attractiveness);
+
+        List<JsonNode> rows = ofStudents("s.yaml --bootstrap 0");
+
+        assertShare("conclusion", RIGHT_CONCLUSIONS_MIN, rows, row -> row.hasNonNull("alphaLaw"));
         assertShare(
-                "refit",
-                1,
+                "theory",
+                RIGHT_INTERVALS_MIN,
                 rows,
-                row -> Math.abs(row.get("alphaLaw").asDouble() - exactExponent(row.get("degrees"))) <= 0.03);
+                row -> row.hasNonNull("alphaLaw") && contains(row, "alphaLaw", theory));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 1", "1, 2", "1, 3"})
+    void theEventLogsGiveTheSameExponent(int attractiveness, int student) throws IOException {
+        writeScenario(attractiveness);
+        long first = FIRST_SEED + (long) SEEDS * student;
+        LoggedChoices choices = new LoggedChoices();
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            Shell.in(directory)
+                    .run("run", "s.yaml", "--seed=" + seed, "--log=json", "--out=run" + seed)
+                    .assertSays(ExitCode.OK);
+            choices.read(directory.resolve("run" + seed).resolve("events.jsonl"));
+        }
+
+        JsonNode row = row("s.yaml --bootstrap 0", first, SEEDS);
+
+        assertEquals(choices.mostLikelyExponent(LINKS), row.get("alphaLaw").asDouble(), 0.01);
+    }
+
+    private void writeScenario(int attractiveness) throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+            stop: {at: 4s}
+            network: {latency: 5ms..20ms}
+            nodes:
+              seed: {run: gossip-seed, count: 3}
+              p:
+                run: gossip-peer
+                count: 50
+                start: {at: 1s, every: 40ms}
+                params: {attach: preferential, attractiveness: %d, messages: 0}
+            """.formatted(attractiveness));
     }
 
     @Test
@@ -81,35 +127,6 @@ class AlphaAgreementLawTest {
     private static boolean contains(JsonNode row, String field, double value) {
         return row.get(field + "Low").asDouble() <= value
                 && value <= row.get(field + "High").asDouble();
-    }
-
-    /** Tries each exponent from 2.01 to 4 on the pooled degrees, and returns the most likely one. */
-    private static double exactExponent(JsonNode peersByDegree) {
-        double best = 0;
-        double bestLikelihood = Double.NEGATIVE_INFINITY;
-        for (int hundredths = 201; hundredths <= 400; hundredths++) {
-            double likelihood = logLikelihood(peersByDegree, hundredths / 100.0);
-            if (likelihood > bestLikelihood) {
-                best = hundredths / 100.0;
-                bestLikelihood = likelihood;
-            }
-        }
-        return best;
-    }
-
-    /** By Dorogovtsev, Mendes and Samukhin, P(m) = (α − 1)/(m + a + α − 1), and P(k + 1) = P(k) (k + a)/(k + a + α). */
-    private static double logLikelihood(JsonNode peersByDegree, double alpha) {
-        double a = LINKS * (alpha - 3);
-        double share = (alpha - 1) / (LINKS + a + alpha - 1);
-        int k = LINKS;
-        double sum = 0;
-        for (String degree : peersByDegree.propertyNames()) {
-            for (; k < Integer.parseInt(degree); k++) {
-                share *= (k + a) / (k + a + alpha);
-            }
-            sum += peersByDegree.get(degree).asDouble() * Math.log(share);
-        }
-        return sum;
     }
 
     private List<JsonNode> ofStudents(String study) {

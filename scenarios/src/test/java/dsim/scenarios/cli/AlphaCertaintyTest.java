@@ -80,9 +80,36 @@ class AlphaCertaintyTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "--attach preferential, true, yes",
+        "--attach preferential --crash p2@4s, true, yes",
+        "--attach uniform, false, no",
+        "--attach top-half, false, no",
+        "--attach preferential --list-limit 10, false, short tail",
+        "--attach preferential --set nodes.p.start.every=0ms, false, short tail",
+        "'--attach preferential --crash p1,p2,p3,p4,p5@6s', false, short tail"
+    })
+    void judgesTheChoicesOfPeersThatJoinInTurnAndStay(String changes, boolean hasExactLaw, String conclusion)
+            throws IOException {
+        Files.writeString(directory.resolve("s.yaml"), """
+            stop: {at: 7s}
+            nodes:
+              seed: {run: gossip-seed}
+              p: {run: gossip-peer, count: 40, start: {at: 1s, every: 100ms}, params: {messages: 0}}
+            """);
+
+        JsonNode row = new ObjectMapper()
+                .readTree(measure("s.yaml --seeds 1..5 --json " + changes))
+                .at("/overlays/0");
+
+        assertEquals(hasExactLaw, row.hasNonNull("alphaLaw"));
+        assertEquals(conclusion, row.get("verdictQuoted").asString());
+    }
+
+    @ParameterizedTest
     @Tag("proof")
     @ValueSource(strings = {"--rules preferential --attractiveness 0 --list-limit 20", "gossip-ten-thousand"})
-    void fitsNoExactLawToShortListsOrToTheUsersOverlay(String study) {
+    void fitsNoExactLawToShortLists(String study) {
         JsonNode row = new ObjectMapper()
                 .readTree(measure(study + " --sizes 1000 --seeds 1..5 --json"))
                 .at("/overlays/0");

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,17 +32,18 @@ class AlphaReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1001", "12,1001"})
-    void beginsWithTheExactLawAndThenGivesTheDiscreteFit(String sizes) {
+    void printsNoOtherAlphaBesideTheExactLaw(String sizes) {
         List<PrintedAlpha> printed = PrintedAlpha.in(measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes " + sizes));
 
         JsonNode largest = rows().get(rows().size() - 1);
-        printed.get(0).assertIs(largest, "alphaLaw");
-        printed.get(1).assertIs(largest, "alphaQuoted");
+        assertThat(printed).isNotEmpty().allSatisfy(alpha -> alpha.assertIs(largest, "alphaLaw"));
+        assertThat(largest.get("alphaQuoted")).isEqualTo(largest.get("alphaMedian"));
+        assertThat(largest.get("alphaQuotedFit").asString()).isEqualTo("discrete");
     }
 
     @Test
     void beginsWithTheDiscreteFitWithoutAnExactLaw() {
-        String text = measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes 21");
+        String text = measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes 21 --list-limit 10");
 
         PrintedAlpha.in(text).get(0).assertIs(rows().get(0), "alphaQuoted");
         assertThat(text).doesNotContain("exact");
@@ -77,7 +79,7 @@ class AlphaReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"4,12,1001", "4,10,11,12,13,1001"})
-    void endsTheOneRowOfARuleWithItsExactLaw(String sizes) {
+    void fillsTheOneRowOfARuleWithItsExactLaws(String sizes) {
         List<String> lines = measure("--rules preferential --seeds 1..5 --bootstrap 0 --brief --sizes " + sizes)
                 .lines()
                 .dropWhile(line -> !line.startsWith("  rule "))
@@ -85,11 +87,21 @@ class AlphaReportTest {
                 .takeWhile(line -> !line.isEmpty())
                 .toList();
 
-        assertThat(lines.stream().map(line -> line.substring(line.lastIndexOf(' ') + 1)))
+        assertThat(lines.stream()
+                        .flatMap(line -> Stream.of(line.split(" +", -1)))
+                        .filter(word -> word.contains(".")))
                 .containsExactlyElementsOf(rows().valueStream()
                         .filter(row -> row.hasNonNull("alphaLaw"))
                         .map(row -> Numbers.fixed(row.get("alphaLaw").asDouble(), 2))
                         .toList());
+    }
+
+    @Test
+    void leavesTwoVariantsOutOfTheDefaultShortTableButNotOutOfTheData() {
+        String text = measure("--sizes 21 --seeds 1..2 --bootstrap 0 --brief");
+
+        assertThat(text).contains("uniform", "k + a").doesNotContain("top-half-exclusive", "capped-random");
+        assertThat(rows().findValuesAsString("rule")).contains("top-half-exclusive", "capped-random");
     }
 
     @Tag("proof")

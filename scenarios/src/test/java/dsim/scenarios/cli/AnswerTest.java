@@ -274,7 +274,7 @@ class AnswerTest {
                 .run("measure", "alpha", "--rules", "preferential", "--attractiveness", "0", "--sizes", "4,10000")
                 .assertSays(
                         ExitCode.OK,
-                        "Preferential attachment builds a power law, with α = 3.00 ± 0.04 for 10,000 peers (exact law");
+                        "Preferential attachment builds a power law, with α = 3.00 ± 0.02 in a large network (exact law");
     }
 
     @Test
@@ -289,7 +289,7 @@ class AnswerTest {
                         "--sizes",
                         "30,500",
                         "--seeds=1..5")
-                .assertSays(ExitCode.OK, "for 500 peers (discrete fit", "of 5 overlays");
+                .assertSays(ExitCode.OK, "(exact law, from 500 peers");
     }
 
     @Test

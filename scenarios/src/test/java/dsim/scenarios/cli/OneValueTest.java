@@ -114,10 +114,11 @@ class OneValueTest {
                 .matcher(brief);
         assertTrue(row.find(), brief);
         JsonNode json = new ObjectMapper().readTree(read("r.json")).at("/overlays/0");
-        assertEquals(Double.parseDouble(row.group(3)), json.path("alphaQuoted").asDouble(0), 0.0051);
-        assertEquals(json.hasNonNull("alphaQuotedLow"), row.group(4) != null);
+        String shown = json.hasNonNull("alphaLaw") ? "alphaLaw" : "alphaQuoted";
+        assertEquals(Double.parseDouble(row.group(3)), json.path(shown).asDouble(0), 0.0051);
+        assertEquals(json.hasNonNull(shown + "Low"), row.group(4) != null);
         if (row.group(4) != null) {
-            PrintedAlpha.in(row.group(2)).get(0).assertIs(json, "alphaQuoted");
+            PrintedAlpha.in(row.group(2)).get(0).assertIs(json, shown);
         }
         assertEquals(
                 row.group(1) == null ? "discrete" : "usual",

@@ -13,6 +13,7 @@ import dsim.reports.stats.Tally;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,15 +63,30 @@ class ConclusionTest {
         assertEquals(Conclusion.APPROXIMATE, alpha.conclusion());
     }
 
-    @Test
-    void followsTheExactLawInsteadOfTheVote() {
-        QuotedAlpha alpha = quoted("rrrrr", 'r', OptionalDouble.of(3), Optional.of(new Exponent(3, Optional.empty())));
+    @ParameterizedTest
+    @CsvSource({
+        "LINEAR, rrrrr, POWER_LAW,",
+        "NONE, sssss, NO_PREFERENCE,",
+        "NONE, yyyyy, POWER_LAW, 5/5",
+        "GROWING, yyyyy, GROWING,",
+        "HUBS, yyyyy, HUBS,",
+        "BENT, yyyyy, BENT,",
+        "BENT, rrrrr, REJECTED, 0/5",
+        "TOO_FEW, yyyyy, POWER_LAW, 5/5",
+        "TOO_FEW, rrrrr, REJECTED, 0/5"
+    })
+    void weighsTheChoicesAgainstTheVote(Preference.Kind kind, String voters, Conclusion expected, String passed) {
+        Choices choices = SimulatedRule.BY_DEGREE.choices(5, 50, new Random(1));
+        Preference preference = new Preference(kind, choices, Optional.of(new ChoiceFit(choices)));
 
-        assertEquals(Conclusion.POWER_LAW, alpha.conclusion());
-        assertEquals(Optional.empty(), alpha.passed("/"));
+        QuotedAlpha alpha = quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference));
+
+        assertEquals(expected, alpha.conclusion());
+        assertEquals(Optional.ofNullable(passed), alpha.passed("/"));
     }
 
-    private static QuotedAlpha quoted(String voters, char middle, OptionalDouble theory, Optional<Exponent> law) {
+    private static QuotedAlpha quoted(
+            String voters, char middle, OptionalDouble theory, Optional<Preference> preference) {
         MedianAlpha alpha = new MedianAlpha(
                 ImmutableList.of(),
                 new Exponent(3, Optional.empty()),
@@ -84,7 +100,7 @@ class ConclusionTest {
                 Optional.of(alpha.middle().study()),
                 ImmutableList.of(),
                 Optional.of(alpha));
-        return new QuotedAlpha("overlays", fits, false, theory, law);
+        return new QuotedAlpha("overlays", fits, false, theory, preference);
     }
 
     private static TestedOverlay overlay(int letter) {

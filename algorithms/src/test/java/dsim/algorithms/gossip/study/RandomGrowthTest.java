@@ -12,6 +12,7 @@ import dsim.random.StreamKey;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,18 +43,24 @@ class RandomGrowthTest {
             Rng rng = rng(seed);
             KnownPeers known = new KnownPeers();
             known.put(Address.of("p0", 1), 0);
+            Joins joins = new Joins();
+            joins.start("p0", 0);
             for (int newcomer = 1; newcomer < 300; newcomer++) {
                 int[] chosen = rule.choose(known, rule.wanted(newcomer), rng);
+                joins.start("p" + newcomer, newcomer);
                 for (int position : chosen) {
+                    joins.link("p" + newcomer, "p" + position);
                     known.put(known.address(position), known.degree(position) + 1);
                 }
                 known.put(Address.of("p" + newcomer, 1), chosen.length);
             }
 
+            Choices choices = new Choices();
             assertEquals(
                     ImmutableIntArray.copyOf(IntStream.range(0, 300).map(known::degree)),
-                    new RandomGrowth(rule, 300, rng(seed)).degrees(),
+                    new RandomGrowth(rule, 300, rng(seed)).degrees(Optional.of(choices)),
                     "seed " + seed);
+            assertEquals(new ChoiceFit(joins.choices().orElseThrow()).t(), new ChoiceFit(choices).t(), 1e-6);
         }
     }
 
@@ -66,7 +73,7 @@ class RandomGrowthTest {
     void followsTheExactDistributionWithAMillionPeers() {
         OverlayGrowth growth = new OverlayGrowth(new Attachment(Attachment.Rule.PREFERENTIAL, 2, 0, 4), 1_000_000);
 
-        Tally tally = Tally.of(growth.byRule(Seed.of(1)).toArray());
+        Tally tally = Tally.of(growth.byRule(Seed.of(1), Optional.empty()).toArray());
 
         long reaching = tally.n();
         for (int i = 0; i < tally.distinct(); i++) {

@@ -43,7 +43,7 @@ record NewLab(Console console, Path name) {
         console.out().println(name + ": created. Draw its overlay, then measure it at several sizes:");
         console.out().println("  " + console.call().with("run", lab, "--html", "overlay.html"));
         console.out()
-                .println("  " + console.call().with("measure", "alpha", lab, "--sizes", "10,20", "--seeds", "1..5"));
+                .println("  " + console.call().with("measure", "alpha", lab, "--sizes", "20,50", "--seeds", "1..5"));
         return ExitCode.OK;
     }
 }

@@ -110,9 +110,9 @@ class AlphaCommandTest {
                 .replace('\u00a0', ' ');
 
         assertTrue(report.contains("""
-              rule      peers  discrete fit  usual fit  power law?
-              top-half      4             –       8.40  no: evenly spread
-              top-half    100             –       9.08  no: evenly spread
+              rule      peers  discrete fit  usual  power law?
+              top-half      4             –   8.40  no: evenly spread
+              top-half    100             –   9.08  no: evenly spread
             """), report);
         assertTrue(report.contains("4.8 with 4 peers"), report);
         assertTrue(report.contains("8.40 with 4 peers and 9.08"), report);
@@ -295,7 +295,16 @@ class AlphaCommandTest {
 
     @Test
     void keepsTheNamesWholeBesideSixSizes() {
-        String text = measure("--sizes", "10,12,14,21,1001,1002", "--seeds", "1..2", "--bootstrap", "0", "--brief")
+        String text = measure(
+                        "--rules",
+                        "top-half-exclusive,preferential",
+                        "--sizes",
+                        "10,12,14,21,1001,1002",
+                        "--seeds",
+                        "1..2",
+                        "--bootstrap",
+                        "0",
+                        "--brief")
                 .out()
                 .replace('\u00a0', ' ');
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -173,7 +175,36 @@ class ProgramOverlayIT {
                 2,
                 overlays.valueStream()
                         .filter(row -> row.hasNonNull("alphaQuotedLow"))
+                        .filter(row -> row.path("alphaLawLow").asDouble(9) < 3
+                                && row.path("alphaLawHigh").asDouble(0) > 3)
                         .count());
+    }
+
+    /** Each peer links to p1, p2 and p3. */
+    @ParameterizedTest
+    @CsvSource({"0, no, hubs", "1, short tail, further apart"})
+    void theStudyJudgesTheChoicesUnlessTheyArePrintedLate(int seconds, String conclusion, String reason)
+            throws IOException {
+        peers(14, "time.sleep(" + seconds + ")\nfor other in range(1, min(n, 4)): print('add', other)", "", "");
+
+        JsonNode study = JsonMapper.shared()
+                .readTree(lab.dsim("measure alpha s.yaml --seeds 1..2 --json").out());
+
+        assertEquals(conclusion, study.at("/overlays/0/verdictQuoted").asString());
+        assertTrue(
+                study.get("answer").toString().contains(reason),
+                study.get("answer").toString());
+    }
+
+    @Test
+    void theStudyIgnoresTheChoicesIfLinksLeadToAServer() throws IOException {
+        peers(
+                14,
+                "for other in ('server1', 1, 2): print('add', other)",
+                "",
+                "  server: {python: \"peer.py 99\", count: 2}\n");
+
+        lab.dsim("measure alpha s.yaml --seeds 1..2").assertSays(ExitCode.OK, "cannot tell whom new peers prefer");
     }
 
     @Test
