@@ -7,6 +7,7 @@ import dsim.sim.socket.ProgramException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -28,12 +29,17 @@ final class Expression {
     private static final int READS_MAX = 20_000_000;
 
     private final Pattern pattern;
+
+    /** How many characters Java's matcher may still read in all the searches that RE2/J cannot take over. */
+    private final AtomicLong reserve;
+
     private final Supplier<Optional<com.google.re2j.Pattern>> linear = Suppliers.memoize(this::compileLinear);
 
     private final Supplier<Expression> ignoringCase = Suppliers.memoize(this::compileIgnoringCase);
 
-    Expression(Pattern pattern) {
+    Expression(Pattern pattern, long reserve) {
         this.pattern = pattern;
+        this.reserve = new AtomicLong(reserve);
     }
 
     Expression ignoringCase() {
@@ -41,7 +47,7 @@ final class Expression {
     }
 
     private Expression compileIgnoringCase() {
-        return new Expression(Pattern.compile("(?i)" + pattern.pattern()));
+        return new Expression(Pattern.compile("(?i)" + pattern.pattern()), reserve.get());
     }
 
     int groups() {
@@ -65,7 +71,7 @@ final class Expression {
 
     private List<IntFunction<String>> search(String text, boolean isWhole, int most) {
         try {
-            return backtrack(text, isWhole, most, READS_PER_CHARACTER * (text.length() + 1));
+            return backtrack(new Metered(text, READS_PER_CHARACTER * (text.length() + 1)), isWhole, most);
         } catch (OutOfBudget | StackOverflowError first) {
             if (linear.get().isEmpty()) {
                 return lastResort(text, isWhole, most);
@@ -76,8 +82,12 @@ final class Expression {
     }
 
     private List<IntFunction<String>> lastResort(String text, boolean isWhole, int most) {
+        int budget = (int) Math.min(READS_MAX, reserve.get());
+        Metered metered = new Metered(text, budget);
         try {
-            return backtrack(text, isWhole, most, READS_MAX);
+            List<IntFunction<String>> matches = backtrack(metered, isWhole, most);
+            reserve.addAndGet(metered.budget - budget);
+            return matches;
         } catch (OutOfBudget | StackOverflowError e) {
             throw new ProgramException(
                     "the pattern '" + pattern + "' needs too many steps for a text of "
@@ -87,8 +97,8 @@ final class Expression {
         }
     }
 
-    private List<IntFunction<String>> backtrack(String text, boolean isWhole, int most, int budget) {
-        Matcher found = pattern.matcher(new Metered(text, budget));
+    private List<IntFunction<String>> backtrack(Metered text, boolean isWhole, int most) {
+        Matcher found = pattern.matcher(text);
         return collect(isWhole ? found::matches : found::find, found::group, most);
     }
 

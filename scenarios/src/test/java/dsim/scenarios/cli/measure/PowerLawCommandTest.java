@@ -146,7 +146,9 @@ class PowerLawCommandTest {
 
         assertRefused(
                 "bad.txt: 2 problems\n  3:1 'three' is not a number; comments start with #\n"
-                        + "  4:1 a value must not be negative: -4",
+                        + "  4:1 a value must not be negative: -4\n"
+                        + "  For a log, say what its lines mean, as in --line 'Peer (\\S+) has degree (\\d+)' or"
+                        + " --line 'Peer (\\S+) knows (.*)' --edges",
                 "bad.txt");
         assertRefused("empty.txt: 1 problem\n  1:1 the file contains no numbers", "empty.txt");
         assertRefused("same.txt: a fit needs at least two distinct values above 0, not 1", "same.txt");
