@@ -6,7 +6,7 @@ import errno
 import operator
 import os
 import select
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 from os import fstat
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any
@@ -48,14 +48,15 @@ def _events(descriptor: int) -> int:
     return POLLIN | POLLOUT
 
 
-def _wait(is_ready: Callable[[], object], seconds: float | None) -> None:
+def _wait(is_ready: Callable[[], object], seconds: float | None, descriptors: Container[int]) -> None:
     scheduler.current.multiplexes = True
     scheduler.report_concurrency()
     if seconds == 0:  # an event loop does this between its callbacks
         scheduler.charge(scheduler.POLL_WORK // 10)
     else:
         scheduler.charge(scheduler.POLL_WORK)
-        scheduler.wait(is_ready, seconds and slack.added_to(seconds))
+        wait = terminal.wait if 0 in descriptors and terminal.is_keyboard(0) else scheduler.wait
+        wait(is_ready, seconds and slack.added_to(seconds))
 
 
 def _select(
@@ -67,7 +68,8 @@ def _select(
     watched = [(file, _descriptor(file), event) for event, files in lists.items() for file in files]
     if any(_events(descriptor) == POLLNVAL for _, descriptor, _ in watched):
         raise endpoints.error(errno.EBADF)
-    _wait(lambda: any(_events(descriptor) & event for _, descriptor, event in watched), timeout)
+    descriptors = [descriptor for _, descriptor, _ in watched]
+    _wait(lambda: any(_events(descriptor) & event for _, descriptor, event in watched), timeout, descriptors)
     return tuple([file for file, descriptor, event in watched if _events(descriptor) & event & kind] for kind in lists)
 
 
@@ -91,7 +93,7 @@ class Poll:
 
     def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
         if not any(_events(fd) == POLLNVAL for fd in self._masks):
-            _wait(self._ready, None if timeout is None or timeout < 0 else timeout / 1000)
+            _wait(self._ready, None if timeout is None or timeout < 0 else timeout / 1000, self._masks)
         return self._ready(POLLNVAL)
 
 
@@ -162,7 +164,7 @@ class Epoll:
         self.__enter__()
         if maxevents < 1 and maxevents != -1:
             raise ValueError(f"maxevents must be greater than 0, got {maxevents}")
-        _wait(self._ready, None if timeout is None or timeout < 0 else timeout)
+        _wait(self._ready, None if timeout is None or timeout < 0 else timeout, self._interests)
         return [interest.report() for interest in self._ready()[: maxevents if maxevents > 0 else None]]
 
     def close(self) -> None:
