@@ -1,6 +1,8 @@
 package dsim.algorithms.gcd.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -9,12 +11,13 @@ import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A lower member keeps announcing itself. The opposite order is advised unless that member's ELECTION has shown the same order. */
+/** A lower member announces itself. The opposite order is advised unless that member's ELECTION has shown the same order. */
 class OrderConflictsTest {
 
     private static final ProcessId SELF = new ProcessId(300, 1_000_001);
@@ -49,6 +52,65 @@ class OrderConflictsTest {
                 Stream.of("--order smallest", "--dialect")
                         .filter(conflicts.warnings().get(0)::contains)
                         .toList());
+    }
+
+    private boolean warnsAfterOneAnnouncementAt(Duration time, GroupMessage... before) {
+        on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.Joined(SELF, IdOrder.LARGEST));
+        Stream.of(before).forEach(message -> on(TraceEvent.Kind.DELIVER, message));
+        GroupMessage announcement =
+                new GroupMessage.Coordinator(Optional.of(RIVAL), Optional.empty(), ImmutableMap.of(), Optional.empty());
+        conflicts.on(
+                new TraceEvent().set(TraceEvent.Kind.DELIVER, time.toNanos(), NODE, OTHER, announcement, 1, 0, ""));
+        return conflicts.warnings().stream().anyMatch(warning -> warning.contains("--order smallest"));
+    }
+
+    private static GroupMessage electionThatLists(ProcessId member) {
+        return new GroupMessage.Election(
+                Optional.empty(), Optional.empty(), ImmutableMap.of(member, OTHER), Optional.empty());
+    }
+
+    @Test
+    void adviseTheOrderAfterOneAnnouncementWithoutAnElection() {
+        assertTrue(warnsAfterOneAnnouncementAt(Duration.ZERO, electionThatLists(new ProcessId(5, 1_000_003))));
+    }
+
+    @Test
+    void acceptOneAnnouncementOfAMemberThatHasAsked() {
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ZERO, election(Optional.of(RIVAL))));
+    }
+
+    @Test
+    void acceptOneAnnouncementOfAMemberThatMayHaveAsked() {
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ZERO, electionThatLists(RIVAL)));
+    }
+
+    @Test
+    void acceptOneAnnouncementAfterAnElectionThatNamesNobody() {
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ZERO, election(Optional.empty())));
+    }
+
+    @Test
+    void acceptOneAnnouncementOfAMemberOfThisRun() {
+        conflicts.on(new TraceEvent()
+                .set(
+                        TraceEvent.Kind.OBSERVATION,
+                        0,
+                        Address.of("p2", 1),
+                        NODE,
+                        new ElectionObservation.Joined(RIVAL, IdOrder.LARGEST),
+                        1,
+                        0,
+                        ""));
+
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ZERO));
+    }
+
+    @Test
+    void letAnEarlierMemberEndOnlyTheElectionThatWasUnderWay() {
+        on(TraceEvent.Kind.DELIVER, new GroupMessage.Members(ImmutableMap.of(RIVAL, OTHER)));
+
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ofSeconds(2)));
+        assertTrue(warnsAfterOneAnnouncementAt(Duration.ofMinutes(1)));
     }
 
     @Test

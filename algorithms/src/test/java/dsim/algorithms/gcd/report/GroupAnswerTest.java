@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.ProcessId;
@@ -53,6 +54,29 @@ class GroupAnswerTest {
         followHighAfterAnnouncementOf(Optional.of(HIGH));
 
         assertFalse(group.isLeaderGuessed());
+    }
+
+    @Test
+    void namesALeaderOfAnotherProgramByItsIdentity() {
+        followHighAfterAnnouncementOf(Optional.of(HIGH));
+
+        String answer = String.join(" ", new GroupAnswer(group).answer().sentences());
+
+        assertTrue(answer.startsWith(HIGH + " wins"), answer);
+    }
+
+    @Test
+    void callsAMemberTheOnlyOneUntilItHearsAnother() {
+        on(Kind.OBSERVATION, "self", new Joined(HIGH, IdOrder.LARGEST));
+        on(Kind.OBSERVATION, "self", new BecameLeader(HIGH));
+        assertTrue(new GroupAnswer(group).answer().sentences().get(0).contains("only member"));
+
+        on(
+                Kind.DELIVER,
+                "caller",
+                new GroupMessage.Coordinator(Optional.empty(), Optional.empty(), ImmutableMap.of(), Optional.empty()));
+
+        assertFalse(new GroupAnswer(group).answer().sentences().get(0).contains("only member"));
     }
 
     private void followHighAfterAnnouncementOf(Optional<ProcessId> named) {
