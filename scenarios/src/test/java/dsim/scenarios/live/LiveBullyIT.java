@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ObjectArrays;
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
@@ -17,6 +19,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,6 +31,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member of lab 2 against a GCD that says what the published one said, byte for byte. */
 class LiveBullyIT {
@@ -113,6 +119,53 @@ class LiveBullyIT {
             assertEquals(ExitCode.UNREACHABLE, said.exitCode());
             assertTrue(said.out().contains("  NO RESULT  ") && !said.out().contains("serve gcd"), said.out());
             assertTrue(said.complaints().contains("try another --dialect"), said.err());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f24", "f25"})
+    void findsTheDialectAndRecordsOnlyThatAttempt(String dialect) {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--dialect", dialect)) {
+            Shell.Said said =
+                    shell.runUntil("p1 is the new coordinator", member(gcd.port(), "20,1234567", "--record", "a.rec"));
+
+            said.assertSays(ExitCode.OK, "--dialect " + dialect);
+            List<String> addresses = said.out()
+                    .lines()
+                    .filter(line -> line.startsWith("  p1 at "))
+                    .toList();
+            assertEquals(1, addresses.size(), said.out());
+            gcd.prints("20/1234567" + addresses.get(0).substring("  p1".length()));
+            Shell.Said replay = shell.run("replay", "a.rec", "--narrate");
+            replay.assertSays(ExitCode.OK, "p1 is the new coordinator");
+            assertFalse(replay.out().contains("Unexpected"), replay.out());
+        }
+    }
+
+    @Test
+    void printsOneDocumentIfTheGcdRefusesEveryDialect() throws BrokenRecordException {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--set", "join-verb=COMMENCE")) {
+            Shell.Said said = shell.run(member(gcd.port(), "20,1234567", "--json"));
+
+            assertEquals("unreachable", JsonReader.object(said.out()).get("verdict"));
+            assertEquals(
+                    1,
+                    said.err().lines().filter(line -> line.contains("p1 at ")).count(),
+                    said.err());
+            assertTrue(said.complaints().contains("Unexpected message: HOWDY"), said.err());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--dialect, f22", "--set, dialect=f22", "--set, join-verb=JOIN"})
+    void keepsTheWordToJoinThatTheUserHasChosen(String option, String value) {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--dialect", "f24")) {
+            Shell.Said said = shell.run(member(gcd.port(), "20,1234567", option, value));
+
+            said.assertSays(ExitCode.UNREACHABLE, "Unexpected message: JOIN");
         }
     }
 
