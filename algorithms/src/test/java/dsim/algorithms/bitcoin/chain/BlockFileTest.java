@@ -63,6 +63,18 @@ class BlockFileTest {
         }
     }
 
+    /** The reserved zeros fill the size that the block's frame states, so the other blocks can be found. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 50, 100})
+    void namesAHalfWrittenBlockBeforeReservedZeros(int written) throws MalformedMessageException {
+        BlockFile file = BlockFile.of(Bytes.concat(REST, Arrays.copyOf(FIRST, 8 + written), new byte[4096], FIRST));
+
+        MalformedMessageException refusal = assertThrows(MalformedMessageException.class, () -> file.block(2));
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains("at byte " + (REST.length + 8)), refusal::getMessage);
+        assertEquals(BLOCKS.get(0), file.block(3));
+    }
+
     @Test
     void suspectsObfuscationOnlyInALongBinaryFileWithoutAMagic() {
         assertTrue(BlockFile.mayBeObfuscated(obfuscated(FIRST)));
