@@ -116,6 +116,13 @@ class LoggedSampleTest {
     }
 
     @Test
+    void ignoresTheColoursOfATerminal() throws IOException {
+        String log = edges("\033[1;32mA\033[0m knows B\033[0m");
+
+        assertEquals(DEGREES, values(powerlaw(log, "--edges", "--line", "(\\d) knows (.*)")));
+    }
+
+    @Test
     void readsAPackedLogInUtf16() throws IOException {
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("log.txt")))) {
             out.write(edges("A → B").replace("~", "\r\n").getBytes(UTF_16));
