@@ -113,7 +113,7 @@ class MarkdownOptionTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         elections --sizes 4                   ; | ring + ACKs |
-        alpha --rules top-half --sizes 4,21   ; | usual fit |
+        alpha --rules top-half --sizes 4,21   ; | usual |
         powerlaw degrees.txt --bootstrap 0    ; | LR exponential |
         """)
     void selectsTheTablesOfTheShortAnswerOnlyWithBrief(String study, String detail) {
