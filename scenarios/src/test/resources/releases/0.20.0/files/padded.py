@@ -1,4 +1,7 @@
-import socket, sys, time
+import socket
+import sys
+import time
+
 s = socket.socket(type=socket.SOCK_DGRAM)
 s.bind(("", 6000 + int(sys.argv[1])))
 time.sleep(1)

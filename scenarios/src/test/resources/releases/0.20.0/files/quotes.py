@@ -1,4 +1,7 @@
-import socket, struct, time
+import socket
+import struct
+import time
+
 s = socket.socket(type=socket.SOCK_DGRAM)
 s.bind(("", 6000))
 for i in range(65):
