@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -124,11 +125,12 @@ class LiveBullyIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"f24", "f25"})
-    void findsTheDialectAndRecordsOnlyThatAttempt(String dialect) {
+    void findsTheDialectAndRecordsOnlyThatAttempt(String dialect) throws IOException {
         Shell shell = Shell.in(directory);
         try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--dialect", dialect)) {
-            Shell.Said said =
-                    shell.runUntil("p1 is the new coordinator", member(gcd.port(), "20,1234567", "--record", "a.rec"));
+            Shell.Said said = shell.runUntil(
+                    "p1 is the new coordinator",
+                    member(gcd.port(), "20,1234567", "--record", "a.rec", "--log-file", "a.log"));
 
             said.assertSays(ExitCode.OK, "--dialect " + dialect);
             List<String> addresses = said.out()
@@ -140,6 +142,8 @@ class LiveBullyIT {
             Shell.Said replay = shell.run("replay", "a.rec", "--narrate");
             replay.assertSays(ExitCode.OK, "p1 is the new coordinator");
             assertFalse(replay.out().contains("Unexpected"), replay.out());
+            List<String> log = Files.readAllLines(directory.resolve("a.log"));
+            assertTrue(log.get(0).contains("p1 has joined"), log.toString());
         }
     }
 
