@@ -168,6 +168,7 @@ class LoggedSampleTest {
             Nodes degrees:~(1, 2)~(2, 2)~(4, 1)                   | --counts         | line 3
             from=1 to=2~from=2 to=3~from=3 to=1~from=4 to=1       | --edges          | 'from=1' and 'to=2'
             1 h:2~2 h:3~3 h:1~4 h:1                               | --edges          | 'h:2' and '1'
+            1 (4) 2 3 4 5~2 (2) 1 3                               | --format adjlist | '(4)' and '1'
             Node 1 -> 2 3~Node 2 -> 3~Node 4 -> 1                 | --format adjlist | 'Node' and '1'
             """)
     void warnsOfADoubtfulReading(String log, String options, String doubt) throws IOException {
@@ -179,6 +180,13 @@ class LoggedSampleTest {
         String log = "1 knows [2, 3] since 12~2 knows [3]";
 
         assertSays(powerlaw(log, "--edges", "--line", "(\\d) knows (.*)"), ExitCode.OK, "line 1", "--line");
+    }
+
+    @Test
+    void warnsIfAFullStopBecomesPartOfAName() throws IOException {
+        Shell.Said said = powerlaw(edges("pA knows pB."), "--edges", "--line", "(\\S+) knows (.*)");
+
+        assertSays(said, ExitCode.OK, "'p2.' and 'p1'", "--line");
     }
 
     @Test
@@ -206,6 +214,9 @@ class LoggedSampleTest {
             10.0.0.1:80 4~10.0.0.2:80 2~10.0.0.3:80 2~10.0.0.4:80 1~10.0.0.5:80 1             | ``
             Peer 1,4~Peer 2,2~Peer 3,2~Peer 4,1~Peer 5,1                                      | ``
             Node 1: 4~Node 2: 2~Node 3: 2~Node 4: 1~Node 5: 1                                 | --column 3
+            'seed' 'p2'~'seed' 'p3'~'p2' 'p3'~'p4' 'seed'~'p5' 'seed'                         | --edges
+            a.org a.org/?p=2~a.org a.org/?p=3~a.org/?p=2 a.org/?p=3~a.org/?p=4 a.org~b.org/?p=5 a.org | --edges
+            c0fa,4~17ab,2~2048,2~b3d1,1~9a0c,1                                                | ``
             degree,count~1,1~2,2~1,1~4,1                                                      | ``
             """)
     void readsAPlainFileWithoutAWarning(String text, String options) throws IOException {
@@ -216,7 +227,7 @@ class LoggedSampleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1~1~2~2~5, true", "1~1~2~2~4, false", "degree~1~1~2~2~5, false"})
+    @CsvSource({"1~1~2~2~5, true", "1~1~2~2~4, false", "degree~1~1~2~2~5, true"})
     void warnsOfADegreeThatNoPeerCanHave(String text, boolean isDoubtful) throws IOException {
         write(text);
 
@@ -228,7 +239,7 @@ class LoggedSampleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Peer A connected to B", "{\"from\": A, \"to\": B}", "degree=A"})
+    @ValueSource(strings = {"Peer A connected to B", "{\"from\": A, \"to\": B}", "degree=A", "(A, B)\t1"})
     void advisesAPatternForALog(String form) throws IOException {
         assertSays(powerlaw(edges(form), ""), ExitCode.USAGE, "--line");
     }

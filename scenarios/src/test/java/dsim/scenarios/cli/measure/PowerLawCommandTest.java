@@ -144,14 +144,14 @@ class PowerLawCommandTest {
         write("empty.txt", "# nothing\n");
         write("same.txt", "4 4 4");
 
+        String advice = "\n  For a log, say what its lines mean, as in --line 'Peer (\\S+) has degree (\\d+)' or"
+                + " --line 'Peer (\\S+) knows (.*)' --edges";
         assertRefused(
                 "bad.txt: 2 problems\n  3:1 'three' is not a number; comments start with #\n"
-                        + "  4:1 a value must not be negative: -4\n"
-                        + "  For a log, say what its lines mean, as in --line 'Peer (\\S+) has degree (\\d+)' or"
-                        + " --line 'Peer (\\S+) knows (.*)' --edges",
+                        + "  4:1 a value must not be negative: -4" + advice,
                 "bad.txt");
         assertRefused("empty.txt: 1 problem\n  1:1 the file contains no numbers", "empty.txt");
-        assertRefused("same.txt: a fit needs at least two distinct values above 0, not 1", "same.txt");
+        assertRefused("same.txt: a fit needs at least two distinct values above 0, not 1" + advice, "same.txt");
         assertRefused(
                 "no such file: 'nowhere.txt'; expected numbers, or with --counts a value and its count in each line",
                 "nowhere.txt");
