@@ -212,8 +212,8 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
             return;
         }
         Duration roundTrip = context.uptime().minus(polledAt);
-        Estimated estimate =
-                Estimated.of(from, report.clock(), roundTrip, context.now(), Duration.ZERO, config.maxDrift());
+        Estimated estimate = CristianClient.estimate(
+                from, report.clock(), roundTrip, context.now(), Duration.ZERO, config.maxDrift());
         context.emit(estimate);
         answers.put(from, estimate);
         if (answers.size() == nodes.size() - 1) {

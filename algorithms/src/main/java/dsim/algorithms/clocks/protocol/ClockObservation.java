@@ -29,29 +29,6 @@ public sealed interface ClockObservation extends Observation {
             implements ClockObservation {
 
         /**
-         * Cristian's estimate. With round trip 2D, least one-way delay min and largest drift ρ of either clock, the
-         * answer shows T and the server's clock now T + D(1 + 2ρ) − ρ·min, with an error of at most D(1 + 2ρ) − min.
-         */
-        static Estimated of(
-                Address server,
-                Instant answer,
-                Duration roundTrip,
-                Instant own,
-                Duration minDelay,
-                double maxDriftPpm) {
-            double drift = maxDriftPpm / 1e6;
-            double min = minDelay.toNanos();
-            double way = roundTrip.toNanos() / 2.0 * (1 + 2 * drift);
-            return new Estimated(
-                    server,
-                    answer,
-                    roundTrip,
-                    own,
-                    Duration.between(own, answer.plusNanos(StrictMath.round(way - drift * min))),
-                    Duration.ofNanos((long) StrictMath.ceil(way - min)));
-        }
-
-        /**
          * This estimate with a bound that covers TCP's handshake too. A server may read its clock as soon as it accepts
          * a connection, while a busy client has not yet noticed that the connection is open.
          */

@@ -12,6 +12,7 @@ import dsim.algorithms.clocks.protocol.ClockObservation.Corrected;
 import dsim.algorithms.clocks.protocol.ClockObservation.Estimated;
 import dsim.algorithms.clocks.protocol.ClockOrigin;
 import dsim.algorithms.clocks.protocol.CristianClient;
+import dsim.algorithms.clocks.protocol.CristianConfig;
 import dsim.algorithms.clocks.protocol.TimeServer;
 import dsim.algorithms.clocks.wire.CristianMessage;
 import dsim.algorithms.clocks.wire.TimeFormat;
@@ -55,9 +56,9 @@ class CristianErrorTest {
                 new TimeServer.Config(Duration.ZERO, Optional.empty(), format),
                 ImmutableMap.of(),
                 ImmutableMap.of());
-        GroupContext<CristianClient.Config> client = new GroupContext<>(
+        GroupContext<CristianConfig> client = new GroupContext<>(
                 "client",
-                new CristianClient.Config(
+                new CristianConfig(
                         SERVER,
                         tries,
                         accuracy,
@@ -67,7 +68,7 @@ class CristianErrorTest {
                         Optional.of(Duration.ofSeconds(1)),
                         Adjustment.NONE,
                         format,
-                        CristianClient.Config.Bug.NONE,
+                        CristianConfig.Bug.NONE,
                         true,
                         Optional.empty(),
                         true,

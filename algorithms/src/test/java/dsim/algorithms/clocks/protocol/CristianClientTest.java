@@ -33,7 +33,7 @@ class CristianClientTest {
     private final RecordingContext<CristianMessage, Timer> context = new RecordingContext<>(Address.of("client", 1));
 
     private CristianClient started(TimeFormat.Dialect dialect, Optional<Duration> accuracy) {
-        CristianClient.Config config = new CristianClient.Config(
+        CristianConfig config = new CristianConfig(
                 SERVER,
                 3,
                 accuracy,
@@ -43,7 +43,7 @@ class CristianClientTest {
                 Optional.empty(),
                 Adjustment.STEP,
                 new TimeFormat(dialect, new Zone(ZoneOffset.UTC)),
-                CristianClient.Config.Bug.NONE,
+                CristianConfig.Bug.NONE,
                 true,
                 Optional.empty(),
                 true,

@@ -11,6 +11,7 @@ import dsim.algorithm.GroupContext;
 import dsim.algorithms.clocks.protocol.Adjustment;
 import dsim.algorithms.clocks.protocol.ClockOrigin;
 import dsim.algorithms.clocks.protocol.CristianClient;
+import dsim.algorithms.clocks.protocol.CristianConfig;
 import dsim.algorithms.clocks.wire.CristianMessage.NoTime;
 import dsim.algorithms.clocks.wire.CristianMessage.TimeReply;
 import dsim.algorithms.clocks.wire.CristianMessage.TimeRequest;
@@ -120,7 +121,7 @@ class NtpTest {
     }
 
     private CristianClient startedClient(Address... pool) {
-        CristianClient.Config config = new CristianClient.Config(
+        CristianConfig config = new CristianConfig(
                 SERVER,
                 4,
                 Optional.empty(),
@@ -130,7 +131,7 @@ class NtpTest {
                 Optional.of(Duration.ofSeconds(15)),
                 Adjustment.STEP,
                 new TimeFormat(TimeFormat.Dialect.NTP, new Zone(ZoneOffset.UTC)),
-                CristianClient.Config.Bug.NONE,
+                CristianConfig.Bug.NONE,
                 true,
                 Optional.of(ImmutableList.copyOf(pool)),
                 true,
