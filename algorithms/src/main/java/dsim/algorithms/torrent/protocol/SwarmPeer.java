@@ -3,7 +3,6 @@ package dsim.algorithms.torrent.protocol;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
-import dsim.actor.ByteString;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.actor.Storage;
@@ -13,7 +12,6 @@ import dsim.algorithms.torrent.protocol.PeerMessage.Choke;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.Have;
 import dsim.algorithms.torrent.protocol.PeerMessage.Interested;
-import dsim.algorithms.torrent.protocol.PeerMessage.KeepAlive;
 import dsim.algorithms.torrent.protocol.PeerMessage.NotInterested;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
@@ -22,26 +20,23 @@ import dsim.algorithms.torrent.protocol.StorageMessage.BlockRead;
 import dsim.algorithms.torrent.protocol.StorageMessage.Open;
 import dsim.algorithms.torrent.protocol.StorageMessage.Opened;
 import dsim.algorithms.torrent.protocol.StorageMessage.PieceStored;
-import dsim.algorithms.torrent.protocol.StorageMessage.ReadBlock;
 import dsim.algorithms.torrent.protocol.StorageMessage.WriteBlock;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Announce;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Event;
-import dsim.random.Rng;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A peer of BitTorrent: downloads a torrent from other peers and uploads to them, in exchange for what they send.
+ *
+ * <p>The peer asks a tracker for other peers, and tells each of them which pieces it has. It is interested in the peers
+ * that have a piece that it lacks, and requests blocks once they unchoke it. It announces each new piece. At regular
+ * intervals, it unchokes the peers that send the most. {@link PeerConnections} opens and ends the connections, and
+ * {@link UploadQueue} sends the requested blocks.
  *
  * <p>Source: BEP 3, and B. Cohen, <i>Incentives Build Robustness in BitTorrent</i>, 2003, for choking and piece
  * selection. Departures: a free slot is given to the next interested peer at once, not at the next choice. Assumptions:
@@ -77,66 +72,19 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         STOP
     }
 
-    /** Client "DS", version 0.1. */
-    private static final String ID_PREFIX = "-DS0010-";
-
-    private static final int ID_LENGTH = 20;
-
-    /** A peer that has closed a connection is dialed again after this time. */
-    private static final Duration REDIAL_AFTER = Duration.ofSeconds(10);
-
-    /**
-     * A useless address is dialed again after this time. Examples are this peer's own address and, for a seed, the
-     * address of another seed.
-     */
-    private static final Duration AVOID_FOR = Duration.ofMinutes(10);
-
-    /** A connection on which neither side wants anything gives way to another listed peer after this time. */
-    private static final Duration REPLACE_AFTER = Duration.ofSeconds(10);
-
-    /** Some clients close a connection that is silent for 2 minutes. */
-    private static final Duration KEEP_ALIVE_AFTER = Duration.ofSeconds(90);
-
-    /** The number of requests that may wait for an answer. Common clients send up to 500. */
-    private static final int UPLOADS_MAX = 50_000;
-
-    private static final long NANOS_PER_SECOND_AND_BYTE = 8_000_000_000L;
-
-    /** A block that a peer has requested. */
-    private record Upload(PeerConnection to, Request request) {}
-
     private final PeerConfig config;
     private final Torrent torrent;
     private final Context<TorrentMessage, Timer> context;
     private final Choker choker;
     private final Announcer announcer;
     private final boolean keepsLists;
-    private final ListedPeers listed = new ListedPeers();
-    private final Map<Address, PeerConnection> connections = new LinkedHashMap<>();
-
-    /** Until when an address is not dialed, by uptime. */
-    private final Map<Address, Duration> avoided = new HashMap<>();
-
+    private final PeerConnections connections;
+    private final UploadQueue uploads;
     private final BlockSources sources = new BlockSources();
-
-    /** The hosts that have sent wrong data. */
-    private final Set<String> banned = new HashSet<>();
-
-    /** Requested blocks that the storage has not been asked for, since uploads are limited. */
-    private final Queue<Upload> waiting = new ArrayDeque<>();
-
-    /** Blocks that the storage reads, in the order of its answers. */
-    private final Queue<Upload> reading = new ArrayDeque<>();
-
-    /** When the next upload may begin, by uptime. */
-    private Duration nextUploadAt = Duration.ZERO;
-
-    private ByteString peerId = ByteString.empty();
 
     /** The state of the download; null before the peer has joined and after it has left. */
     private @Nullable Download download;
 
-    private long uploaded;
     private long downloaded;
 
     /** Creates a peer, which joins the swarm as soon as its storage is open. */
@@ -164,13 +112,13 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         this.torrent = torrent;
         this.context = context;
         this.choker = new Choker(config.slots(), context.random("optimistic unchoke"));
+        this.connections = new PeerConnections(config.connections(), torrent, context, this::onLost);
+        this.uploads = new UploadQueue(config, torrent, connections, context);
     }
 
     @Override
     public void onStart() {
-        // Every process has the same seed, but its neighbours may still hold a connection with the id of an earlier
-        // process.
-        peerId = newPeerId(context.random(context.processBase() == 0 ? "peer id" : "peer id " + context.processBase()));
+        connections.drawPeerId();
         Duration within = config.joinWithin();
         if (within.isZero()) {
             context.send(Storage.ADDRESS, new Open());
@@ -179,54 +127,45 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    private static ByteString newPeerId(Rng random) {
-        StringBuilder id = new StringBuilder(ID_PREFIX);
-        while (id.length() < ID_LENGTH) {
-            id.append((char) ('a' + random.below(26)));
-        }
-        return ByteString.of(id.toString().getBytes(StandardCharsets.US_ASCII));
-    }
-
     @Override
     public void onMessage(Address from, TorrentMessage message) {
-        Download present = download;
         if (message instanceof Opened stored) {
             join(PieceSet.ofBits(torrent.pieces(), stored.bits()));
-        } else if (present == null || message instanceof TorrentMessage.UnsupportedHandshake) {
+        } else if (download == null || message instanceof TorrentMessage.UnsupportedHandshake) {
             context.close(from);
         } else if (message instanceof BlockRead block) {
-            upload(block);
+            uploads.onRead(block);
         } else if (message instanceof PieceStored stored) {
-            onStored(present, stored);
+            onStored(stored);
         } else if (message instanceof TrackerMessage answer) {
-            onListed(present, announcer.onAnswer(from, answer));
+            onListed(announcer.onAnswer(from, answer));
         } else if (message instanceof Handshake handshake) {
-            onHandshake(present, from, handshake);
+            connections.accept(from, handshake).ifPresent(this::onConnected);
         } else if (message instanceof PeerMessage peerMessage) {
-            PeerConnection connection = connections.get(from);
+            PeerConnection connection = connections.with(from);
             if (connection == null || !connection.isOpen()) {
                 context.close(from);
             } else {
-                onPeerMessage(present, connection, peerMessage);
+                onPeerMessage(connection, peerMessage);
             }
         }
     }
 
-    private void onPeerMessage(Download present, PeerConnection from, PeerMessage message) {
+    private void onPeerMessage(PeerConnection from, PeerMessage message) {
         if (message instanceof Have have) {
-            onHave(present, from, have.piece());
+            onHave(from, have.piece());
         } else if (message instanceof Piece piece) {
-            onPiece(present, from, piece);
+            onPiece(from, piece);
         } else if (message instanceof Request request) {
-            onRequest(present, from, request);
+            onRequest(from, request);
         } else if (message instanceof Bitfield bitfield) {
-            onBitfield(present, from, bitfield);
+            onBitfield(from, bitfield);
         } else if (message instanceof Choke) {
             from.isChoking = true;
-            release(present, from);
+            release(from);
         } else if (message instanceof Unchoke) {
             from.isChoking = false;
-            request(present, from);
+            request(from);
         } else if (message instanceof Interested) {
             from.isInterested = true;
             fillFreeSlots();
@@ -234,7 +173,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
             from.isInterested = false;
             fillFreeSlots();
         } else if (message instanceof Cancel cancel) {
-            waiting.remove(new Upload(from, new Request(cancel.piece(), cancel.begin(), cancel.length())));
+            uploads.cancel(from, new Request(cancel.piece(), cancel.begin(), cancel.length()));
         }
     }
 
@@ -244,13 +183,13 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
             case JOIN -> context.send(Storage.ADDRESS, new Open());
             case ANNOUNCE -> announce(Event.NONE);
             case RECHOKE -> rechoke();
-            case UPLOAD -> uploadNext();
+            case UPLOAD -> uploads.uploadNext();
             case LEAVE -> leave();
             case STOP -> stop();
         }
     }
 
-    // ---- joining and leaving
+    // ---- joining the swarm
 
     private void join(PieceSet stored) {
         download = new Download(torrent, config, stored, context.random("piece"));
@@ -266,262 +205,90 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         }
     }
 
-    private void announce(Event event) {
-        announcer.announce(announcement(event));
-        avoided.values().removeIf(until -> until.compareTo(context.uptime()) <= 0);
-    }
-
-    private Announce announcement(Event event) {
-        Download present = download;
-        long left = present == null ? 0 : present.bytesLeft();
-        return new Announce(
-                torrent.infoHash(),
-                peerId,
-                context.self().port(),
-                uploaded,
-                downloaded,
-                left,
-                event,
-                config.connections());
-    }
-
-    private void stop() {
-        if (download != null) {
-            announcer.announceToAll(announcement(Event.STOPPED));
-        }
-    }
-
-    private void leave() {
-        announce(Event.STOPPED);
-        context.cancelTimer(Timer.ANNOUNCE);
-        context.cancelTimer(Timer.RECHOKE);
-        connections.keySet().forEach(context::close);
-        connections.clear();
-        waiting.clear();
-        reading.clear();
-        context.cancelTimer(Timer.UPLOAD);
-        download = null;
-        context.emit(new TransferObservation.Left());
-    }
-
-    // ---- connections
-
-    private void onListed(Download present, List<Address> peers) {
+    /** Calls the peers that a tracker has listed. */
+    private void onListed(List<Address> peers) {
         if (keepsLists) {
-            listed.addAll(peers);
+            connections.addListed(peers);
         }
-        candidates(present).forEach(this::dial);
-        peers.forEach(this::dial);
+        dialListedIfIncomplete();
+        peers.forEach(connections::dial);
     }
 
-    /** The listed peers that an incomplete download would call if it had room. */
-    private List<Address> candidates(Download present) {
-        return present.isComplete()
-                ? List.of()
-                : listed.due(context.uptime()).stream().filter(this::mayDial).toList();
-    }
-
-    /**
-     * Calls listed peers. If there is no room, they replace the peers that send no handshake or have nothing to
-     * exchange.
-     */
-    private void replaceUseless(Download present) {
-        for (Address candidate : candidates(present)) {
-            if (!hasRoomToDial()) {
-                connections.values().stream()
-                        .filter(this::isUseless)
-                        .findFirst()
-                        .ifPresent(useless -> disconnect(present, useless.peer));
-            }
-            dial(candidate);
-        }
-    }
-
-    private boolean isUseless(PeerConnection connection) {
-        return !connection.amInterested
-                && !connection.isInterested
-                && context.uptime().minus(connection.lastBlockAt).compareTo(REPLACE_AFTER) >= 0;
-    }
-
-    /** Whether this peer may open another connection. Half of the connections are reserved for peers that call. */
-    private boolean hasRoomToDial() {
-        return connections.size() < (config.connections() + 1) / 2;
-    }
-
-    private boolean mayDial(Address peer) {
-        Duration now = context.uptime();
-        return !banned.contains(peer.host())
-                && avoided.getOrDefault(peer, now).compareTo(now) <= 0
-                && !connections.containsKey(peer);
-    }
-
-    private void dial(Address peer) {
-        if (hasRoomToDial() && mayDial(peer)) {
-            listed.onCalled(peer, context.uptime());
-            connections.put(peer, new PeerConnection(peer, true, torrent.pieces(), context.uptime()));
-            context.send(peer, new Handshake(torrent.infoHash(), peerId));
-        }
-    }
-
-    private void avoid(PeerConnection connection, Duration time) {
-        if (connection.isDialed) {
-            avoided.put(connection.peer, context.uptime().plus(time));
-        }
-    }
-
-    private void onHandshake(Download present, Address from, Handshake handshake) {
-        PeerConnection connection = connections.get(from);
-        boolean isRefused = banned.contains(from.host())
-                || (connection == null ? connections.size() >= config.connections() : connection.isOpen());
-        if (isRefused || !handshake.infoHash().equals(torrent.infoHash())) {
-            disconnect(present, from);
-            return;
-        }
-        if (connection == null) {
-            connection = new PeerConnection(from, false, torrent.pieces(), context.uptime());
-            connections.put(from, connection);
-            context.send(from, new Handshake(torrent.infoHash(), peerId));
-        }
-        if (handshake.peerId().equals(peerId) || isDuplicate(present, connection, handshake.peerId())) {
-            avoid(connection, AVOID_FOR);
-            disconnect(present, from);
-            return;
-        }
-        connection.open(handshake.peerId(), context.uptime());
+    /** After the handshake, tells the other peer which pieces this peer has. */
+    private void onConnected(PeerConnection connection) {
         choker.add(connection);
-        if (present.pieces().size() > 0) {
-            send(connection, new Bitfield(present.pieces().toBits()));
+        if (download().pieces().size() > 0) {
+            connections.send(connection, new Bitfield(download().pieces().toBits()));
         }
-    }
-
-    /**
-     * Whether there is another connection with the same peer. If both sides have dialed at the same time, they keep the
-     * connection that the smaller peer id has opened.
-     */
-    private boolean isDuplicate(Download present, PeerConnection connection, ByteString id) {
-        Optional<PeerConnection> other =
-                connections.values().stream().filter(each -> each.isWith(id)).findFirst();
-        if (other.isPresent()
-                && connection.hasCrossed(other.get())
-                && peerId.toHex().compareTo(id.toHex()) < 0) {
-            disconnect(present, other.get().peer);
-            return false;
-        }
-        return other.isPresent();
-    }
-
-    @Override
-    public void onDisconnect(Address peer, DisconnectReason reason) {
-        Download present = download;
-        PeerConnection connection = connections.get(peer);
-        if (present != null && connection != null) {
-            avoid(connection, REDIAL_AFTER);
-            forget(present, peer);
-            candidates(present).forEach(this::dial);
-        } else if (present != null) {
-            announcer.onDisconnect(peer);
-        }
-    }
-
-    private void disconnect(Download present, Address peer) {
-        context.close(peer);
-        forget(present, peer);
-    }
-
-    private void forget(Download present, Address peer) {
-        PeerConnection gone = connections.remove(peer);
-        if (gone != null && gone.isOpen()) {
-            choker.remove(gone);
-            waiting.removeIf(upload -> upload.to == gone);
-            present.unavailable(gone.pieces);
-            release(present, gone);
-            fillFreeSlots();
-        }
-    }
-
-    private void send(PeerConnection to, PeerMessage message) {
-        to.lastSentAt = context.uptime();
-        context.send(to.peer, message);
     }
 
     // ---- downloading
 
-    private void onBitfield(Download present, PeerConnection from, Bitfield bitfield) {
+    private void onBitfield(PeerConnection from, Bitfield bitfield) {
         PieceSet pieces;
         try {
             pieces = PieceSet.ofBits(torrent.pieces(), bitfield.bits());
         } catch (IllegalArgumentException malformed) {
-            disconnect(present, from.peer);
+            connections.disconnect(from.peer);
             return;
         }
-        present.unavailable(from.pieces);
+        download().unavailable(from.pieces);
         from.pieces = pieces;
         from.needed = 0;
         for (int piece = 0; piece < torrent.pieces(); piece++) {
             if (pieces.contains(piece)) {
-                present.available(piece);
-                from.needed += present.pieces().contains(piece) ? 0 : 1;
+                download().available(piece);
+                from.needed += download().pieces().contains(piece) ? 0 : 1;
             }
         }
-        onPiecesChanged(present, from);
+        onPiecesChanged(from);
     }
 
-    private void onHave(Download present, PeerConnection from, int piece) {
+    private void onHave(PeerConnection from, int piece) {
         if (piece < 0 || piece >= torrent.pieces()) {
-            disconnect(present, from.peer);
+            connections.disconnect(from.peer);
         } else if (from.pieces.add(piece)) {
-            present.available(piece);
-            from.needed += present.pieces().contains(piece) ? 0 : 1;
-            onPiecesChanged(present, from);
+            download().available(piece);
+            from.needed += download().pieces().contains(piece) ? 0 : 1;
+            onPiecesChanged(from);
         }
     }
 
-    private void onPiecesChanged(Download present, PeerConnection peer) {
-        if (present.isComplete() && peer.pieces.isFull()) {
-            avoid(peer, AVOID_FOR);
-            disconnect(present, peer.peer);
+    private void onPiecesChanged(PeerConnection peer) {
+        if (download().isComplete() && peer.pieces.isFull()) {
+            connections.disconnectAndAvoid(peer);
             return;
         }
         updateInterest(peer);
-        request(present, peer);
+        request(peer);
     }
 
     private void updateInterest(PeerConnection peer) {
         if (peer.amInterested != peer.needed > 0) {
             peer.amInterested = !peer.amInterested;
-            send(peer, peer.amInterested ? new Interested() : new NotInterested());
+            connections.send(peer, peer.amInterested ? new Interested() : new NotInterested());
         }
     }
 
     /** Requests blocks from a peer, as many as it may have to answer at a time. */
-    private void request(Download present, PeerConnection from) {
+    private void request(PeerConnection from) {
         while (!from.isChoking && from.needed > 0 && from.requested.size() < config.pipeline()) {
-            Optional<Request> next = present.next(from);
+            Optional<Request> next = download().next(from);
             if (next.isEmpty()) {
                 return;
             }
             from.requested.add(next.get());
-            send(from, next.get());
+            connections.send(from, next.get());
         }
     }
 
-    /** Requests from other peers the blocks that {@code from} will not send. */
-    private void release(Download present, PeerConnection from) {
-        if (!from.requested.isEmpty()) {
-            from.requested.forEach(present::release);
-            from.requested.clear();
-            connections.values().stream().filter(each -> each != from).forEach(each -> request(present, each));
-        }
-    }
-
-    private void onPiece(Download present, PeerConnection from, Piece piece) {
+    private void onPiece(PeerConnection from, Piece piece) {
         Request request = Download.requestOf(piece);
         from.requested.remove(request);
-        from.lastBlockAt = context.uptime();
-        listed.onData(from.peer, from.lastBlockAt);
+        connections.onBlock(from);
         from.countReceived(piece.block().length());
         downloaded += piece.block().length();
-        int asked = present.receive(piece);
+        int asked = download().receive(piece);
         if (asked > 0) {
             sources.add(piece.piece(), from.peer.host());
             context.send(Storage.ADDRESS, new WriteBlock(piece.piece(), piece.begin(), piece.block()));
@@ -529,139 +296,93 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         if (asked > 1) {
             cancel(request);
         }
-        request(present, from);
+        request(from);
     }
 
+    /** Withdraws the other requests for a block that has arrived. */
     private void cancel(Request request) {
-        for (PeerConnection each : connections.values()) {
+        for (PeerConnection each : connections.all()) {
             if (each.requested.remove(request)) {
-                send(each, new Cancel(request.piece(), request.begin(), request.length()));
+                connections.send(each, new Cancel(request.piece(), request.begin(), request.length()));
             }
         }
-    }
-
-    private void ban(Download present, String host) {
-        banned.add(host);
-        ImmutableList.copyOf(connections.keySet()).stream()
-                .filter(peer -> peer.host().equals(host))
-                .forEach(peer -> disconnect(present, peer));
     }
 
     /**
      * Announces a new piece. Every peer learns in the end that this one is complete, so that two complete peers part.
      */
-    private void onStored(Download present, PieceStored stored) {
-        present.finish(stored.piece(), stored.isValid());
-        sources.finish(stored.piece(), stored.isValid()).forEach(host -> ban(present, host));
+    private void onStored(PieceStored stored) {
+        download().finish(stored.piece(), stored.isValid());
+        sources.finish(stored.piece(), stored.isValid()).forEach(connections::ban);
         if (!stored.isValid()) {
             context.emit(new TransferObservation.PieceCorrupt(stored.piece()));
-            connections.values().forEach(each -> request(present, each));
+            connections.all().forEach(this::request);
             return;
         }
         context.emit(new TransferObservation.PieceCompleted(stored.piece()));
         Have have = new Have(stored.piece());
-        for (PeerConnection each : connections.values()) {
+        for (PeerConnection each : connections.all()) {
             boolean hasPiece = each.pieces.contains(stored.piece());
             if (hasPiece) {
                 each.needed--;
                 updateInterest(each);
             }
             if (each.isOpen() && (!hasPiece || config.haveTo() == PeerConfig.HaveTo.ALL)) {
-                send(each, have);
+                connections.send(each, have);
             }
         }
-        if (present.isComplete()) {
-            complete(present);
+        if (download().isComplete()) {
+            complete();
         }
     }
 
-    private void complete(Download present) {
+    private void complete() {
         context.emit(new TransferObservation.Completed());
         announce(Event.COMPLETED);
-        Bitfield all = new Bitfield(present.pieces().toBits());
-        for (PeerConnection each : ImmutableList.copyOf(connections.values())) {
+        Bitfield all = new Bitfield(download().pieces().toBits());
+        for (PeerConnection each : ImmutableList.copyOf(connections.all())) {
             if (each.pieces.isFull()) {
-                avoid(each, AVOID_FOR);
-                disconnect(present, each.peer);
+                connections.disconnectAndAvoid(each);
             } else if (each.isOpen() && config.haveTo() == PeerConfig.HaveTo.LACKING) {
-                send(each, all);
+                connections.send(each, all);
             }
         }
         config.stay().ifPresent(time -> context.setTimer(Timer.LEAVE, time));
     }
 
-    // ---- uploading
+    // ---- uploading and choking
 
-    private void onRequest(Download present, PeerConnection from, Request request) {
-        int piece = request.piece();
-        boolean isValid = piece >= 0
-                && piece < torrent.pieces()
-                && request.begin() >= 0
-                && request.length() > 0
-                && request.length() <= PeerConfig.LONGEST_BLOCK
-                && request.begin() <= torrent.lengthOf(piece) - request.length();
-        if (!isValid || waiting.size() + reading.size() >= UPLOADS_MAX) {
-            disconnect(present, from.peer);
-        } else if (!from.amChoking && present.pieces().contains(piece)) {
-            waiting.add(new Upload(from, request));
-            uploadNext();
+    private void onRequest(PeerConnection from, Request request) {
+        if (!uploads.accepts(request)) {
+            connections.disconnect(from.peer);
+        } else if (!from.amChoking && download().pieces().contains(request.piece())) {
+            uploads.add(from, request);
         }
     }
 
-    /** Begins the uploads that the limit allows. */
-    private void uploadNext() {
-        while (!waiting.isEmpty()) {
-            Duration now = context.uptime();
-            if (nextUploadAt.compareTo(now) > 0) {
-                context.setTimer(Timer.UPLOAD, nextUploadAt.minus(now));
-                return;
-            }
-            Upload next = waiting.remove();
-            Request request = next.request;
-            reading.add(next);
-            context.send(Storage.ADDRESS, new ReadBlock(request.piece(), request.begin(), request.length()));
-            config.uploadLimit()
-                    .ifPresent(
-                            rate -> nextUploadAt = now.plusNanos(request.length() * NANOS_PER_SECOND_AND_BYTE / rate));
-        }
-    }
-
-    private void upload(BlockRead read) {
-        Request request = new Request(read.piece(), read.begin(), read.block().length());
-        Upload next = reading.peek();
-        if (next != null && next.request.equals(request)) {
-            reading.remove();
-            if (connections.get(next.to.peer) == next.to && !next.to.amChoking) {
-                send(next.to, new Piece(read.piece(), read.begin(), read.block()));
-                next.to.countSent(read.block().length());
-                uploaded += read.block().length();
-            }
-        }
-    }
-
+    /** Tit for tat: gives the upload slots to the peers that the {@link Choker} chooses, and chokes all others. */
     private void rechoke() {
-        Download present = download;
-        if (present == null) {
+        if (download == null) {
             return;
         }
         context.setTimer(Timer.RECHOKE, config.rechokeEvery());
         Duration now = context.uptime();
-        replaceUseless(present);
-        boolean isSeed = present.isComplete();
+        boolean isSeed = download.isComplete();
+        if (!isSeed) {
+            connections.replaceUseless();
+        }
         if (!config.freeRider()) {
             Set<PeerConnection> chosen = choker.rechoke(this::rank, each -> !isSeed && isSnubbing(each, now));
-            connections.values().stream()
+            connections.all().stream()
                     .filter(PeerConnection::isOpen)
                     .forEach(each -> choke(each, !chosen.contains(each)));
         }
-        for (PeerConnection each : connections.values()) {
+        for (PeerConnection each : connections.all()) {
             if (isSnubbing(each, now)) {
-                release(present, each);
+                release(each);
             }
             each.beginPeriod();
-            if (each.isOpen() && now.minus(each.lastSentAt).compareTo(KEEP_ALIVE_AFTER) >= 0) {
-                send(each, new KeepAlive());
-            }
+            connections.keepAlive(each);
         }
     }
 
@@ -682,8 +403,8 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
     private void choke(PeerConnection peer, boolean isChoked) {
         if (peer.amChoking != isChoked) {
             peer.amChoking = isChoked;
-            waiting.removeIf(upload -> upload.to == peer);
-            send(peer, isChoked ? new Choke() : new Unchoke());
+            uploads.cancelAll(peer);
+            connections.send(peer, isChoked ? new Choke() : new Unchoke());
         }
     }
 
@@ -691,5 +412,86 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         if (!config.freeRider()) {
             choker.nextForFreeSlot(this::rank).ifPresent(each -> choke(each, false));
         }
+    }
+
+    // ---- lost peers
+
+    @Override
+    public void onDisconnect(Address peer, DisconnectReason reason) {
+        if (download == null) {
+            return;
+        }
+        PeerConnection connection = connections.with(peer);
+        if (connection == null) {
+            announcer.onDisconnect(peer);
+        } else {
+            connections.onClosedByPeer(connection);
+            dialListedIfIncomplete();
+        }
+    }
+
+    /** Hands the requests and the upload slot of a lost peer to other peers. */
+    private void onLost(PeerConnection gone) {
+        choker.remove(gone);
+        uploads.cancelAll(gone);
+        download().unavailable(gone.pieces);
+        release(gone);
+        fillFreeSlots();
+    }
+
+    /** Requests from other peers the blocks that {@code from} will not send. */
+    private void release(PeerConnection from) {
+        if (!from.requested.isEmpty()) {
+            from.requested.forEach(download()::release);
+            from.requested.clear();
+            connections.all().stream().filter(each -> each != from).forEach(this::request);
+        }
+    }
+
+    private void dialListedIfIncomplete() {
+        if (!download().isComplete()) {
+            connections.dialListed();
+        }
+    }
+
+    // ---- the tracker, and leaving
+
+    private void announce(Event event) {
+        announcer.announce(announcement(event));
+        connections.pruneAvoided();
+    }
+
+    private Announce announcement(Event event) {
+        long left = download == null ? 0 : download.bytesLeft();
+        return new Announce(
+                torrent.infoHash(),
+                connections.peerId(),
+                context.self().port(),
+                uploads.uploaded(),
+                downloaded,
+                left,
+                event,
+                config.connections());
+    }
+
+    private void stop() {
+        if (download != null) {
+            announcer.announceToAll(announcement(Event.STOPPED));
+        }
+    }
+
+    private void leave() {
+        announce(Event.STOPPED);
+        context.cancelTimer(Timer.ANNOUNCE);
+        context.cancelTimer(Timer.RECHOKE);
+        connections.closeAll();
+        uploads.clear();
+        download = null;
+        context.emit(new TransferObservation.Left());
+    }
+
+    /** The state of the download, while the peer is in the swarm. */
+    private Download download() {
+        return Objects.requireNonNull(download);
     }
 }
