@@ -68,7 +68,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     /** The member that has answered the discovery. */
     private Optional<Address> discovered = Optional.empty();
 
-    private ImmutableList<Member> members;
+    private ImmutableList<ChordMember> members;
     private int sessions;
     private int failedJoins;
     private boolean isAway;
@@ -90,9 +90,9 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         this.members = members(own);
     }
 
-    private ImmutableList<Member> members(ImmutableList<Peer> own) {
+    private ImmutableList<ChordMember> members(ImmutableList<Peer> own) {
         return own.stream()
-                .map(self -> new Member(self, space, config, context, calls))
+                .map(self -> new ChordMember(self, space, config, context, calls))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -237,7 +237,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     /** Leaves the ring for good. This cancels the next random failure, after which the node would return. */
     private void leave() {
-        members.stream().filter(Member::isMember).forEach(Member::leave);
+        members.stream().filter(ChordMember::isMember).forEach(ChordMember::leave);
         isAway = true;
         if (config.stayAway()) {
             context.cancelTimer(new Timer.Fail());
@@ -268,7 +268,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     private void onRequest(Envelope request, Consumer<Body> onAnswer, Runnable onSilence) {
-        for (Member member : members) {
+        for (ChordMember member : members) {
             boolean isAddressed =
                     request.to().equals(Envelope.ANY) || request.to().equals(member.self.id());
             if (isAddressed && member.isMember()) {
@@ -292,7 +292,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     private void search(BigInteger id, Consumer<LookupResult> onResult) {
         members.stream()
-                .filter(Member::isMember)
+                .filter(ChordMember::isMember)
                 .findFirst()
                 .ifPresentOrElse(
                         member -> member.findSuccessor(id, found -> {
@@ -309,7 +309,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         if (timer instanceof Timer.Silence silence) {
             calls.onSilence(silence.call());
         } else if (timer instanceof Timer.Stabilise stabilise) {
-            Member member = members.get(stabilise.member());
+            ChordMember member = members.get(stabilise.member());
             if (member.isMember()) {
                 member.repair();
             }
@@ -353,7 +353,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         isAway = true;
         calls.clear();
         discovery.cancel();
-        members.stream().filter(Member::isMember).forEach(Member::forget);
+        members.stream().filter(ChordMember::isMember).forEach(ChordMember::forget);
         for (int i = 0; i < members.size(); i++) {
             context.cancelTimer(new Timer.Stabilise(i));
         }

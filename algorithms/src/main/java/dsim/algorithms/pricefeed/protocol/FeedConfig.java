@@ -5,8 +5,8 @@ import static dsim.algorithm.Param.Unit.RATIO;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
 import dsim.algorithm.advice.Scripted;
+import dsim.algorithms.pricefeed.input.QuoteScript;
 import dsim.algorithms.pricefeed.market.Quote;
-import dsim.algorithms.pricefeed.table.QuoteScript;
 import java.time.Duration;
 import java.util.Optional;
 

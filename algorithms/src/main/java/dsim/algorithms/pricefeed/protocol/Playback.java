@@ -1,9 +1,9 @@
 package dsim.algorithms.pricefeed.protocol;
 
 import com.google.common.collect.ImmutableList;
+import dsim.algorithms.pricefeed.input.QuoteScript;
+import dsim.algorithms.pricefeed.input.QuoteScript.Row;
 import dsim.algorithms.pricefeed.market.Quote;
-import dsim.algorithms.pricefeed.table.QuoteScript;
-import dsim.algorithms.pricefeed.table.QuoteScript.Row;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

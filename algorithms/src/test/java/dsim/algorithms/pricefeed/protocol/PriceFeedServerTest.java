@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
+import dsim.algorithms.pricefeed.input.QuoteScript;
 import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
@@ -16,7 +17,6 @@ import dsim.algorithms.pricefeed.protocol.FeedObservation.ScriptFinished;
 import dsim.algorithms.pricefeed.protocol.FeedObservation.Subscribed;
 import dsim.algorithms.pricefeed.protocol.FeedObservation.SubscriptionExpired;
 import dsim.algorithms.pricefeed.protocol.PriceFeedServer.Timer;
-import dsim.algorithms.pricefeed.table.QuoteScript;
 import dsim.testkit.RecordingContext;
 import dsim.testkit.RecordingContext.Effect.Noted;
 import dsim.testkit.RecordingContext.Effect.Sent;

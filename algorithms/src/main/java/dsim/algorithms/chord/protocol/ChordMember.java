@@ -28,7 +28,6 @@ import dsim.algorithms.chord.protocol.ChordObservation.NotJoined;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +43,7 @@ import java.util.stream.Stream;
  * Software Engineering 43(12), 2017. Departures: a lookup ends when the owner has answered; a member that has lost all
  * others asks them again.
  */
-final class Member {
+final class ChordMember {
 
     private static final int CANDIDATES = 8;
     private static final int RECURSIVE_PATIENCE = 20;
@@ -58,9 +57,7 @@ final class Member {
     private Optional<Peer> predecessor = Optional.empty();
     private ImmutableList<Peer> successors = ImmutableList.of();
 
-    /** Entry k is the owner of id + 2^k, as far as is known; this member itself where nothing is known. */
-    private final Peer[] fingers;
-
+    private final FingerTable fingers;
     private int nextFinger;
 
     /** Former successors that did not answer, the latest first. */
@@ -71,15 +68,14 @@ final class Member {
 
     private final EntryStore entries;
 
-    Member(Peer self, IdSpace space, ChordConfig config, Context<ChordMessage, Timer> context, Calls calls) {
+    ChordMember(Peer self, IdSpace space, ChordConfig config, Context<ChordMessage, Timer> context, Calls calls) {
         this.self = self;
         this.space = space;
         this.config = config;
         this.context = context;
         this.calls = calls;
         this.entries = new EntryStore(self, config, context, calls);
-        this.fingers = new Peer[space.bits()];
-        Arrays.fill(fingers, self);
+        this.fingers = new FingerTable(self, space);
     }
 
     boolean isMember() {
@@ -116,22 +112,14 @@ final class Member {
      * failed.
      */
     private ImmutableList<Peer> closestPrecedingNode(BigInteger id) {
-        List<Peer> closer = new ArrayList<>();
-        int highest = fingersUpTo(id) - 1;
-        for (int k = highest; k >= 0 && closer.size() < CANDIDATES; k--) {
-            if (k == highest || !fingers[k].equals(fingers[k + 1])) {
-                addCloser(fingers[k], id, closer);
+        List<Peer> closer = new ArrayList<>(fingers.preceding(id, CANDIDATES));
+        for (Peer peer : successors) {
+            if (space.isBetween(peer.id(), self.id(), id) && !closer.contains(peer)) {
+                closer.add(peer);
             }
         }
-        successors.forEach(peer -> addCloser(peer, id, closer));
         closer.sort(space.closestTo(id));
         return ImmutableList.copyOf(closer);
-    }
-
-    private void addCloser(Peer peer, BigInteger id, List<Peer> closer) {
-        if (space.isBetween(peer.id(), self.id(), id) && !closer.contains(peer)) {
-            closer.add(peer);
-        }
     }
 
     private boolean owns(BigInteger id) {
@@ -236,15 +224,13 @@ final class Member {
      * it holds.
      */
     private void fixFingers() {
-        Peer successor = successors.get(0);
-        int nearFingers = Math.min(fingersUpTo(successor.id()), fingers.length);
-        Arrays.fill(fingers, 0, nearFingers, successor);
+        int nearFingers = fingers.setNearFingers(successors.get(0));
         int following = Math.max(nearFingers, nextFinger + 1);
-        boolean isRoundOver = following >= fingers.length;
+        boolean isRoundOver = following >= fingers.size();
         if (isRoundOver) {
             entries.farthestCopy().ifPresent(this::checkCopies);
         }
-        if (nearFingers < fingers.length) {
+        if (nearFingers < fingers.size()) {
             nextFinger = isRoundOver ? nearFingers : following;
             fixFinger(config.refresh() == ChordConfig.Refresh.RANDOM ? randomFingerFrom(nearFingers) : nextFinger);
         } else if (config.reportAllFingers()) {
@@ -253,12 +239,12 @@ final class Member {
     }
 
     private int randomFingerFrom(int first) {
-        return first + context.random("finger").below(fingers.length - first);
+        return first + context.random("finger").below(fingers.size() - first);
     }
 
     private void fixFinger(int k) {
-        findOwner(space.fingerStart(self.id(), k), owner -> {
-            fingers[k] = owner;
+        findOwner(fingers.start(k), owner -> {
+            fingers.set(k, owner);
             emitFingers();
         });
     }
@@ -285,11 +271,7 @@ final class Member {
         for (int i = 1; i <= Math.min(config.successors(), Math.max(1, size - 1)); i++) {
             next.add(ring.get((place + i) % size));
         }
-        Peer first = space.owner(space.fingerStart(self.id(), 0), ring);
-        int nearFingers = fingersUpTo(first.id());
-        for (int k = 0; k < fingers.length; k++) {
-            fingers[k] = k < nearFingers ? first : space.owner(space.fingerStart(self.id(), k), ring);
-        }
+        fingers.setAll(ring);
         link(Optional.of(ring.get((place + size - 1) % size)), next.build());
         emitFingers();
     }
@@ -312,7 +294,7 @@ final class Member {
         predecessor = Optional.empty();
         successors = ImmutableList.of();
         entries.clear();
-        Arrays.fill(fingers, self);
+        fingers.clear();
     }
 
     private void onLeaving(Peer leaver, Leaving leaving) {
@@ -357,20 +339,10 @@ final class Member {
         findOwner(id, owner -> askNeighbours(owner, entries::onNeighbours, () -> {}));
     }
 
-    /** The number of fingers that start after this member, and at or before an identifier. */
-    private int fingersUpTo(BigInteger id) {
-        return space.distance(self.id(), id).bitLength();
-    }
-
     private void emitFingers() {
-        List<Peer> others = new ArrayList<>();
-        for (Peer finger : fingers) {
-            if (!finger.equals(self) && !finger.equals(Iterables.getLast(others, self))) {
-                others.add(finger);
-            }
-        }
+        ImmutableList<Peer> others = fingers.others();
         if (!others.equals(emitted)) {
-            emitted = ImmutableList.copyOf(others);
+            emitted = others;
             context.emit(new Fingers(self, emitted));
         }
     }
@@ -389,11 +361,7 @@ final class Member {
 
     /** Removes a silent peer from the neighbours and the fingers. */
     private void drop(Peer peer) {
-        for (int k = 0; k < fingers.length; k++) {
-            if (fingers[k].equals(peer)) {
-                fingers[k] = self;
-            }
-        }
+        fingers.remove(peer);
         if (config.rules() != Rules.ORIGINAL && !silent.contains(peer)) {
             silent.addFirst(peer);
             if (silent.size() > config.successors()) {
@@ -409,7 +377,7 @@ final class Member {
      * no way back to the ring, and keeps {@code dead}.
      */
     private ImmutableList<Peer> lastResort(Peer dead) {
-        Optional<Peer> other = Stream.concat(Arrays.stream(fingers), predecessor.stream())
+        Optional<Peer> other = Stream.concat(fingers.others().stream(), predecessor.stream())
                 .filter(peer -> !peer.equals(self) && !peer.equals(dead))
                 .findFirst();
         return ImmutableList.of(other.map(peer -> config.rules() == Rules.ORIGINAL ? dead : peer)

@@ -1,4 +1,4 @@
-package dsim.algorithms.chord.table;
+package dsim.algorithms.chord.input;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;

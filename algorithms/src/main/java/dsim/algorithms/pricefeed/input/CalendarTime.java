@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rings that the papers draw, and lookups in complete rings of which the exact path lengths are known. */
-class MemberTest {
+class ChordMemberTest {
 
     private static Peer peer(int id) {
         return new Peer(BigInteger.valueOf(id), Address.of("n" + id, 1));
@@ -56,13 +56,13 @@ class MemberTest {
                 Optional.empty());
     }
 
-    private static List<Member> ring(int bits, int... ids) {
+    private static List<ChordMember> ring(int bits, int... ids) {
         ImmutableList<Peer> ring =
-                IntStream.of(ids).mapToObj(MemberTest::peer).collect(ImmutableList.toImmutableList());
-        List<Member> members = new ArrayList<>();
+                IntStream.of(ids).mapToObj(ChordMemberTest::peer).collect(ImmutableList.toImmutableList());
+        List<ChordMember> members = new ArrayList<>();
         for (Peer self : ring) {
             RecordingContext<ChordMessage, Timer> context = new RecordingContext<>(self.address());
-            Member member = new Member(
+            ChordMember member = new ChordMember(
                     self,
                     new IdSpace(bits),
                     config(bits),
@@ -75,7 +75,7 @@ class MemberTest {
     }
 
     private static List<Integer> fingers(int bits, int id, int... ids) {
-        List<Peer> ring = IntStream.of(ids).mapToObj(MemberTest::peer).toList();
+        List<Peer> ring = IntStream.of(ids).mapToObj(ChordMemberTest::peer).toList();
         IdSpace space = new IdSpace(bits);
         return IntStream.range(0, bits)
                 .mapToObj(k -> space.owner(space.fingerStart(BigInteger.valueOf(id), k), ring)
@@ -85,9 +85,9 @@ class MemberTest {
     }
 
     /** The members that a lookup visits, the owner last. */
-    private static List<Integer> route(List<Member> ring, int from, int id) {
+    private static List<Integer> route(List<ChordMember> ring, int from, int id) {
         List<Integer> route = new ArrayList<>();
-        Member member = ring.stream()
+        ChordMember member = ring.stream()
                 .filter(each -> each.self.id().intValue() == from)
                 .findFirst()
                 .orElseThrow();
@@ -113,7 +113,7 @@ class MemberTest {
     @Test
     void hasTheFingersAndRoutesOfThePaper() {
         int[] ids = {1, 8, 14, 21, 32, 38, 42, 48, 51, 56};
-        List<Member> ring = ring(6, ids);
+        List<ChordMember> ring = ring(6, ids);
 
         assertEquals(List.of(14, 14, 14, 21, 32, 42), fingers(6, 8, ids));
         assertEquals(List.of(8, 42, 51, 56), route(ring, 8, 54));
@@ -140,7 +140,7 @@ class MemberTest {
     void asksHalfOfTheBitsInAFullRing() {
         for (int bits = 3; bits <= 8; bits++) {
             int size = 1 << bits;
-            List<Member> ring = ring(bits, IntStream.range(0, size).toArray());
+            List<ChordMember> ring = ring(bits, IntStream.range(0, size).toArray());
             int asked = 0;
             for (int id = 0; id < size; id++) {
                 asked += Math.max(0, route(ring, 0, id).size() - 2);
@@ -161,7 +161,7 @@ class MemberTest {
                     .map(i -> space.hash("n" + i).intValue())
                     .sorted()
                     .toArray();
-            List<Member> ring = ring(bits, ids);
+            List<ChordMember> ring = ring(bits, ids);
             int lookups = 400;
             int asked = 0;
             for (int i = 0; i < lookups; i++) {

@@ -1,4 +1,4 @@
-package dsim.algorithms.chord.table;
+package dsim.algorithms.chord.input;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

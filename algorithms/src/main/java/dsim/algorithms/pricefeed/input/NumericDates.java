@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import dsim.reports.table.Cells;
 import dsim.reports.table.DecimalMark;

@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import com.google.common.base.CharMatcher;
 import dsim.algorithms.pricefeed.market.Currency;

@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;

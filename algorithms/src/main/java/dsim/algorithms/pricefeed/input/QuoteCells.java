@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;

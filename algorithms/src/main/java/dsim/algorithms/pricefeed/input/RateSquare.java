@@ -1,4 +1,4 @@
-package dsim.algorithms.pricefeed.table;
+package dsim.algorithms.pricefeed.input;
 
 import com.google.common.collect.Iterables;
 import dsim.reports.table.Cells;
