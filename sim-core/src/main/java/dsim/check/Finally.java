@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
+import java.util.Optional;
 
 /** Checks that a condition holds at the end of a run, whatever it was before. */
 public record Finally(String name, Condition condition) implements Expectation {
@@ -47,6 +48,6 @@ public record Finally(String name, Condition condition) implements Expectation {
                 1,
                 endNanos,
                 condition.explanation(),
-                condition.cause().filter(cause -> !condition.holds()));
+                condition.holds() ? Optional.empty() : condition.cause());
     }
 }

@@ -82,9 +82,13 @@ abstract class SafetyCondition implements Condition {
 
     @Override
     public final String explanation() {
-        return contradiction.orElseGet(() -> seen == 0
-                ? "no " + noun + " was seen"
-                : Numbers.counted(seen, noun) + (isConclusive() ? " without a conflict" : ", but " + lack()));
+        if (contradiction.isPresent()) {
+            return contradiction.get();
+        }
+        if (seen == 0) {
+            return "no " + noun + " was seen";
+        }
+        return Numbers.counted(seen, noun) + (isConclusive() ? " without a conflict" : ", but " + lack());
     }
 
     @Override

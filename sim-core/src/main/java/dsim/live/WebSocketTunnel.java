@@ -179,9 +179,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
             context.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
             return;
         }
-        FrameType type = frame instanceof PingWebSocketFrame
-                ? FrameType.PING
-                : frame instanceof PongWebSocketFrame ? FrameType.PONG : FrameType.TEXT;
+        FrameType type = typeOf(frame);
         if (type == FrameType.PING
                 && context.channel().isWritable()) { // pongs must not pile up for a server that does not read
             context.writeAndFlush(new PongWebSocketFrame(frame.content().retainedDuplicate()));
@@ -190,6 +188,13 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
         if (received.length() >= STEP_BYTES) {
             deliver(context);
         }
+    }
+
+    private static FrameType typeOf(WebSocketFrame frame) {
+        if (frame instanceof PingWebSocketFrame) {
+            return FrameType.PING;
+        }
+        return frame instanceof PongWebSocketFrame ? FrameType.PONG : FrameType.TEXT;
     }
 
     @Override

@@ -82,9 +82,11 @@ public final class WaitingFaults {
      * means none of them.
      */
     private List<FaultSchedule.Entry> waitingToBeEndedBy(FaultSchedule.Entry ending) {
+        if (!endsCuts(ending) && awaitingRestart.containsAll(restartedBy(ending))) {
+            return List.of();
+        }
         return waitingBefore(ending)
                 .filter(fault -> Holds.mayEnd(ending.fault(), fault))
-                .filter(fault -> endsCuts(ending) || !awaitingRestart.containsAll(restartedBy(ending)))
                 .toList();
     }
 

@@ -73,8 +73,9 @@ final class Binding {
 
     /** The source address of what it sends to an address. */
     Address source(Address to) {
-        return isWildcard() || Ipv4.isGroup(local.host())
-                ? Address.of(Ipv4.isLoopback(to.host()) ? Ipv4.LOOPBACK : host.ip(), local.port())
-                : local;
+        if (!isWildcard() && !Ipv4.isGroup(local.host())) {
+            return local;
+        }
+        return Address.of(Ipv4.isLoopback(to.host()) ? Ipv4.LOOPBACK : host.ip(), local.port());
     }
 }

@@ -50,6 +50,6 @@ public final class Hosts {
 
     /** The node to which a packet for an address travels. */
     Optional<Host> route(Host from, Transport.Kind kind, Address to) {
-        return ports.route(from, kind, to).or(() -> names.owner(to.host()).filter(owner -> !from.has(to.host())));
+        return ports.route(from, kind, to).or(() -> from.has(to.host()) ? Optional.empty() : names.owner(to.host()));
     }
 }
