@@ -99,7 +99,12 @@ public record MeanInterval(double mean, Optional<Interval> interval, Method meth
         if (exceptions < EXCEPTIONS_SURE && 2 * exceptions < runs.n()) {
             interval = interval.including(usual);
         }
-        Method method = isFrequency ? Method.BOUNDED : interval.equals(student) ? Method.STUDENT : Method.SKEWED;
+        Method method = Method.SKEWED;
+        if (isFrequency) {
+            method = Method.BOUNDED;
+        } else if (interval.equals(student)) {
+            method = Method.STUDENT;
+        }
         double low = kind != Kind.DIFFERENCE && runs.min() >= 0 ? StrictMath.max(0, interval.low()) : interval.low();
         return new MeanInterval(runs.mean(), Optional.of(new Interval(low, interval.high())), method);
     }

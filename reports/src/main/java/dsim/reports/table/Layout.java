@@ -96,13 +96,16 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
         return new TableRow(
                 names.line(),
                 IntStream.range(0, names.cells().size())
-                        .mapToObj(i -> names.cell(i)
-                                + TimeUnits.ofColumn(units.cell(i))
-                                        .filter(unit -> TimeUnits.ofColumn(names.cell(i))
-                                                .isEmpty())
-                                        .map(unit -> " (" + unit + ")")
-                                        .orElse(""))
+                        .mapToObj(i -> withUnit(names.cell(i), units.cell(i)))
                         .collect(ImmutableList.toImmutableList()));
+    }
+
+    private static String withUnit(String name, String unitCell) {
+        if (TimeUnits.ofColumn(name).isPresent()) {
+            return name;
+        }
+        return name
+                + TimeUnits.ofColumn(unitCell).map(unit -> " (" + unit + ")").orElse("");
     }
 
     /** The index of the first row of data. Details such as {@code Rows,10} above a header are not data. */

@@ -12,8 +12,9 @@ public final class PValue {
      * data.
      */
     public static String text(double p, int samples) {
-        return p == 0
-                ? "p < " + Numbers.significant(1.0 / samples, 1)
-                : "p = " + (p < 0.01 ? Numbers.significant(p, 1) : Numbers.fixed(p, 2));
+        if (p == 0) {
+            return "p < " + Numbers.significant(1.0 / samples, 1);
+        }
+        return "p = " + (p < 0.01 ? Numbers.significant(p, 1) : Numbers.fixed(p, 2));
     }
 }
