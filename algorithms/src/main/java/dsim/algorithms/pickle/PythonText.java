@@ -224,12 +224,19 @@ public final class PythonText {
             case '\n' -> out.append("\\n");
             case '\r' -> out.append("\\r");
             case '\t' -> out.append("\\t");
-            default -> {
-                int digits = character <= 0xff ? 2 : character <= 0xffff ? 4 : 8;
-                out.append(digits == 2 ? "\\x" : digits == 4 ? "\\u" : "\\U")
-                        .append(Strings.padStart(Integer.toHexString(character), digits, '0'));
-            }
+            default -> out.append(hexEscape(character));
         }
+    }
+
+    private static String hexEscape(int character) {
+        String digits = Integer.toHexString(character);
+        if (character <= 0xff) {
+            return "\\x" + Strings.padStart(digits, 2, '0');
+        }
+        if (character <= 0xffff) {
+            return "\\u" + Strings.padStart(digits, 4, '0');
+        }
+        return "\\U" + Strings.padStart(digits, 8, '0');
     }
 
     private static boolean isPrintable(int character) {

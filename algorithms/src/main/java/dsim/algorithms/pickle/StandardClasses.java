@@ -107,7 +107,10 @@ final class StandardClasses {
     private static String complex(List<Pickled> parts) {
         String real = PythonText.repr(parts.get(0)).replaceFirst("\\.0$", "");
         String imaginary = PythonText.repr(parts.get(1)).replaceFirst("\\.0$", "") + "j";
-        return real.equals("0") ? imaginary : "(" + real + (imaginary.startsWith("-") ? "" : "+") + imaginary + ")";
+        if (real.equals("0")) {
+            return imaginary;
+        }
+        return "(" + real + (imaginary.startsWith("-") ? "" : "+") + imaginary + ")";
     }
 
     private static Optional<String> dateOrTime(Pickled.Instance object) {

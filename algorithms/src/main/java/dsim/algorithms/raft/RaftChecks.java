@@ -70,14 +70,18 @@ final class RaftChecks {
                                     + entry.index() + ", but " + first.node().host() + " had committed '"
                                     + ((Committed) first.subject()).command() + "'");
                         },
-                        () -> compared.isEmpty()
-                                ? "no two nodes committed an entry, so there were no logs to compare"
-                                : "the logs agree on " + Numbers.grouped(compared.size())
-                                        + (compared.size() == 1 ? " committed entry" : " committed entries")
-                                        + progress.exceptionsAt(compared.size()))
+                        () -> agreement(compared.size(), progress))
                 .onStateChanges()
                 .quoting(() -> conflict)
                 .judging("entry", compared::size)
                 .advising("Send a request in 'workload' at a time when a majority of the nodes can reach each other");
+    }
+
+    private static String agreement(int entries, CommitProgress progress) {
+        if (entries == 0) {
+            return "no two nodes committed an entry, so there were no logs to compare";
+        }
+        return "the logs agree on " + Numbers.grouped(entries)
+                + (entries == 1 ? " committed entry" : " committed entries") + progress.exceptionsAt(entries);
     }
 }

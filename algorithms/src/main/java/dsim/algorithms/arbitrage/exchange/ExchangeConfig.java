@@ -101,7 +101,10 @@ public record ExchangeConfig(
     }
 
     ImmutableSet<Currency> namedCurrencies() {
-        return currencies.filter(any -> !isAll()).orElse(ImmutableList.of()).stream()
+        if (isAll()) {
+            return ImmutableSet.of();
+        }
+        return currencies.orElse(ImmutableList.of()).stream()
                 .map(Currency::parse)
                 .collect(ImmutableSet.toImmutableSet());
     }

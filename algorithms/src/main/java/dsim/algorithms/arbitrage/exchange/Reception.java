@@ -130,36 +130,16 @@ public final class Reception implements TraceSink {
     public ImmutableList<Section> sections() {
         List<Gap> listed =
                 Stream.concat(endedGaps.stream(), gapUntilNow().stream()).toList();
-        List<String> missing = config.missingIn(priced);
         return ImmutableList.of(
                 priced.isEmpty()
                         ? Emphasis.PROBLEM.of(adviceOnSilence())
                         : Answer.of(
                                 gapsInWords(listed),
-                                followed > priced.size()
-                                        ? "The detector follows " + Numbers.counted(followed, "pair") + ", but "
-                                                + Numbers.grouped(followed - priced.size()) + " of them got no price."
-                                        : "",
-                                missing.isEmpty()
-                                        ? ""
-                                        : "No price arrived for " + names(missing) + "."
-                                                + (config.listsPairs()
-                                                        ? ""
-                                                        : " Check the spelling: " + config.title()
-                                                                + " is silent about pairs that it does not know."),
-                                rejected.map(it -> config.title() + " rejected "
-                                                + it.pair().orElseThrow() + " with '" + it.error() + "'.")
-                                        .orElse(""),
-                                unreadable == 0
-                                        ? ""
-                                        : "dsim has left out " + Numbers.counted(unreadable, "pair")
-                                                + " with invalid names.",
-                                lagNanos == 0
-                                        ? ""
-                                        : "The detector fell " + Numbers.seconds(lagNanos / 1e9) + " behind the feed"
-                                                + (config.url().isPresent()
-                                                        ? ", because this machine or the line was too slow. Follow fewer pairs."
-                                                        : ".")),
+                                unpricedPairs(),
+                                missingPrices(),
+                                rejection(),
+                                unreadablePairs(),
+                                lag()),
                 Facts.of(
                         "market",
                         "Heard by " + detector.host(),
@@ -172,6 +152,47 @@ public final class Reception implements TraceSink {
                         .with(Column.numbers("to", "to", "s"), gap -> new Value.Time(gap.toNanos()))
                         .words("cause", "cause", Gap::cause)
                         .build());
+    }
+
+    private String unpricedPairs() {
+        if (followed <= priced.size()) {
+            return "";
+        }
+        return "The detector follows " + Numbers.counted(followed, "pair") + ", but "
+                + Numbers.grouped(followed - priced.size()) + " of them got no price.";
+    }
+
+    private String missingPrices() {
+        List<String> missing = config.missingIn(priced);
+        if (missing.isEmpty()) {
+            return "";
+        }
+        String advice = config.listsPairs()
+                ? ""
+                : " Check the spelling: " + config.title() + " is silent about pairs that it does not know.";
+        return "No price arrived for " + names(missing) + "." + advice;
+    }
+
+    private String rejection() {
+        return rejected.map(
+                        it -> config.title() + " rejected " + it.pair().orElseThrow() + " with '" + it.error() + "'.")
+                .orElse("");
+    }
+
+    private String unreadablePairs() {
+        return unreadable == 0
+                ? ""
+                : "dsim has left out " + Numbers.counted(unreadable, "pair") + " with invalid names.";
+    }
+
+    private String lag() {
+        if (lagNanos == 0) {
+            return "";
+        }
+        return "The detector fell " + Numbers.seconds(lagNanos / 1e9) + " behind the feed"
+                + (config.url().isPresent()
+                        ? ", because this machine or the line was too slow. Follow fewer pairs."
+                        : ".");
     }
 
     private String adviceOnSilence() {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The conditions that a scenario can expect of arbitrage detectors. */
 public final class ArbitrageChecks {
@@ -49,9 +50,7 @@ public final class ArbitrageChecks {
         AtomicLong reports = new AtomicLong();
         return Condition.until(
                         event -> {
-                            Cycle cycle = event.subject() instanceof CycleFound found
-                                    ? found.cycle()
-                                    : event.subject() instanceof CycleRepriced repriced ? repriced.cycle() : null;
+                            Cycle cycle = reportedCycle(event.subject());
                             if (cycle == null) {
                                 return Optional.empty();
                             }
@@ -71,6 +70,13 @@ public final class ArbitrageChecks {
                 .onStateChanges()
                 .judging("report", reports::get)
                 .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
+    }
+
+    private static @Nullable Cycle reportedCycle(Object subject) {
+        if (subject instanceof CycleFound found) {
+            return found.cycle();
+        }
+        return subject instanceof CycleRepriced repriced ? repriced.cycle() : null;
     }
 
     public static Condition opportunityOpen(OpenCycles cycles) {

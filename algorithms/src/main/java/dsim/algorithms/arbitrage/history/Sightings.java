@@ -94,7 +94,10 @@ public final class Sightings implements MessageSink {
 
     private Sightings(SharedAggregates run) {
         for (Deployment.NodeGroup<ArbitrageConfig> group : run.groups(ArbitrageConfig.class)) {
-            group.config().feed().filter(any -> group.config().isOnExchange()).ifPresent(exchange -> {
+            if (!group.config().isOnExchange()) {
+                continue;
+            }
+            group.config().feed().ifPresent(exchange -> {
                 MarketHistory market = new MarketHistory(group.config());
                 markets.put(exchange, market);
                 group.nodes().forEach(detector -> views.put(detector, new View(market)));

@@ -99,15 +99,14 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
         this.config = config;
         this.context = context;
         this.board = new QuoteBoard(config);
-        this.session = config.source()
-                .filter(any -> config.isOnExchange())
-                .map(server -> new ExchangeSession<>(
-                        config.market(),
-                        server,
-                        config.silenceAfter(),
-                        context,
-                        new ExchangeSession.Timers<>(Timer.CONNECTED, Timer.TICK),
-                        new Tickers()));
+        Optional<Address> exchange = config.isOnExchange() ? config.source() : Optional.empty();
+        this.session = exchange.map(server -> new ExchangeSession<>(
+                config.market(),
+                server,
+                config.silenceAfter(),
+                context,
+                new ExchangeSession.Timers<>(Timer.CONNECTED, Timer.TICK),
+                new Tickers()));
         this.silenceAfter = config.silenceAfter();
     }
 

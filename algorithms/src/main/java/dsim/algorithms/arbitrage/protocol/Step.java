@@ -86,9 +86,10 @@ public record Step(Quote quote, boolean isInverse, Fee fee) {
 
     /** The published price with its pair, such as {@code buy ETH/BTC at 0.0231}. */
     public String source() {
-        return quote.offer().side() == Offer.Side.NEITHER
-                ? pair() + " " + Numbers.significant(publishedPrice(), 6) + (isInverse ? ", inverted" : "")
-                : (isPurchase() ? "buy " : "sell ") + pair() + " at " + Numbers.significant(publishedPrice(), 12);
+        if (quote.offer().side() == Offer.Side.NEITHER) {
+            return pair() + " " + Numbers.significant(publishedPrice(), 6) + (isInverse ? ", inverted" : "");
+        }
+        return (isPurchase() ? "buy " : "sell ") + pair() + " at " + Numbers.significant(publishedPrice(), 12);
     }
 
     /** Recordings contain this form. */

@@ -234,11 +234,12 @@ public final class BlockSpread implements MessageSink {
 
     /** Describes {@link #tipCount}. */
     public String tipText() {
-        return !hasAccepted()
-                ? "no node has accepted a block"
-                : Numbers.counted(tips.size(), "linked node")
-                        + (tipCount() <= 1
-                                ? " with " + Numbers.counted(tipCount(), "tip")
-                                : " end their best chains with " + tipCount() + " different blocks");
+        if (!hasAccepted()) {
+            return "no node has accepted a block";
+        }
+        return Numbers.counted(tips.size(), "linked node")
+                + (tipCount() <= 1
+                        ? " with " + Numbers.counted(tipCount(), "tip")
+                        : " end their best chains with " + tipCount() + " different blocks");
     }
 }

@@ -88,19 +88,26 @@ public final class Fetches implements Condition, StateSink {
 
     /** Says how long the clients have needed, and how many attempts have failed. */
     public String inWords() {
+        return successesInWords() + failuresInWords() + ".";
+    }
+
+    private String successesInWords() {
         OptionalDouble seconds = duration().value();
-        long failed = (long) failures().value().orElse(0);
+        if (seconds.isEmpty()) {
+            return "No client gets its block";
+        }
         int clients = served.size();
-        return (seconds.isEmpty()
-                        ? "No client gets its block"
-                        : (clients == 1
-                                        ? "A client gets its block after "
-                                        : clients + " clients get their blocks within ")
-                                + Numbers.seconds(seconds.getAsDouble()))
-                + (failed == 0
-                        ? "."
-                        : "; " + Numbers.counted(failed, "attempt") + (failed == 1 ? " fails (" : " fail (")
-                                + String.join(", ", failures().parts().keySet()) + ").");
+        return (clients == 1 ? "A client gets its block after " : clients + " clients get their blocks within ")
+                + Numbers.seconds(seconds.getAsDouble());
+    }
+
+    private String failuresInWords() {
+        long failed = (long) failures().value().orElse(0);
+        if (failed == 0) {
+            return "";
+        }
+        return "; " + Numbers.counted(failed, "attempt") + (failed == 1 ? " fails (" : " fail (")
+                + String.join(", ", failures().parts().keySet()) + ")";
     }
 
     /** The number of peers that did not deliver the block, by reason. */

@@ -143,8 +143,10 @@ final class FileChain {
         Block block = block(index);
         boolean isWhole = heights[index] != UNKNOWN;
         List<Integer> earlier = earlier(index);
-        OptionalInt known =
-                isWhole ? OptionalInt.of(heights[index]) : height.isPresent() ? height : CoinbaseScript.heightOf(block);
+        OptionalInt known = isWhole ? OptionalInt.of(heights[index]) : height;
+        if (known.isEmpty()) {
+            known = CoinbaseScript.heightOf(block);
+        }
         ChainCoins coins = ChainCoins.forBlock(block, isWhole);
         for (int i = 0; i < earlier.size(); i++) {
             int at = earlier.get(i);

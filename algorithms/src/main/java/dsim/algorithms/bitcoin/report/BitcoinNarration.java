@@ -123,7 +123,10 @@ public final class BitcoinNarration {
 
     /** Long chains arrive in hundreds of parts. Of the later ones, only round heights and the end are reported. */
     private static boolean isMilestone(int height) {
-        int round = height <= 20_000 ? 1 : height <= 200_000 ? 20_000 : 100_000;
+        if (height <= 20_000) {
+            return true;
+        }
+        int round = height <= 200_000 ? 20_000 : 100_000;
         return height % round == 0 || height % Inv.BLOCKS_LIMIT != 0;
     }
 

@@ -142,9 +142,11 @@ public record BlockOptions(
 
     /** Why the output that these options select cannot be changed in a block; empty if it can, or is not to be. */
     Optional<String> obstacleIn(Block block) {
+        if (noTamper) {
+            return Optional.empty();
+        }
         return Redirection.of(block, tx, output, Redirection.UNSPENDABLE)
                 .obstacleIn(block)
-                .filter(any -> !noTamper)
                 .map(reason -> "the block cannot be tampered with, because " + reason);
     }
 

@@ -57,9 +57,12 @@ public final class ChainAppearances implements Function<TraceEvent, Map<Address,
         ImmutableMap.Builder<Address, Appearance> cards = ImmutableMap.builder();
         fetched.previous().ifPresent(header -> cards.put(BEFORE, card(fields(fetched.height() - 1, header), "")));
         Hash256 root = version.merkleTree().root();
-        String fault = !root.equals(version.header().merkleRoot())
-                ? "the two roots differ"
-                : version.header().hasProofOfWork() ? "" : "its hash is above the target";
+        String fault = "";
+        if (!root.equals(version.header().merkleRoot())) {
+            fault = "the two roots differ";
+        } else if (!version.header().hasProofOfWork()) {
+            fault = "its hash is above the target";
+        }
         Table.Builder own = fields(fetched.height(), version.header());
         own.row("computed root", BitcoinAppearances.lastDigits(root));
         cards.put(BLOCK, card(own, fault).pointer(BEFORE));

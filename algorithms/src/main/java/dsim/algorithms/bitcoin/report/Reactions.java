@@ -76,7 +76,7 @@ public final class Reactions implements StateSink {
     private void add(PeerReacted reacted) {
         Optional<String> reject = reacted.reject().map(Reject::reason);
         // If the peer has passed the block on, a rejection comes from another node.
-        Optional<BlockRejected> own = logged.filter(any -> !reacted.wasAnnounced());
+        Optional<BlockRejected> own = reacted.wasAnnounced() ? Optional.empty() : logged;
         Optional<String> reason =
                 reject.or(() -> own.map(rejected -> rejected.misbehavior().inWords()));
         boolean isLostInCrash = reason.isEmpty()

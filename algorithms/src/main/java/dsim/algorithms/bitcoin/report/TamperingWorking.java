@@ -81,13 +81,17 @@ final class TamperingWorking {
                         "computed merkle root",
                         original.merkleTree().root(),
                         version.merkleTree().root(),
-                        changed.size() > 1
-                                ? client
-                                        + " has corrected the witness commitment in the coinbase, which also changes the merkle root"
-                                : version.transactions().size() == 1
-                                        ? "the merkle root changes, because it is the hash of the block's only transaction"
-                                        : "the merkle root changes, because it is computed from the hashes of all transactions"),
+                        reasonForRoot(client, version, changed)),
                 Row.of("hash of the block", original.hash(), version.hash(), reasonForHash(client, original, version)));
+    }
+
+    private static String reasonForRoot(String client, Block version, List<Integer> changed) {
+        if (changed.size() > 1) {
+            return client + " has corrected the witness commitment in the coinbase, which also changes the merkle root";
+        }
+        return version.transactions().size() == 1
+                ? "the merkle root changes, because it is the hash of the block's only transaction"
+                : "the merkle root changes, because it is computed from the hashes of all transactions";
     }
 
     private static String reasonForHash(String client, Block original, Block version) {

@@ -45,9 +45,14 @@ public final class Scripts {
         return Arrays.stream(ScriptType.values())
                 .filter(type -> type.form().matcher(digits).matches())
                 .findFirst()
-                .orElseGet(() -> WitnessProgram.of(script).isPresent()
-                        ? ScriptType.WITNESS_UNKNOWN
-                        : multisigKeys(script).isEmpty() ? ScriptType.OTHER : ScriptType.MULTISIG);
+                .orElseGet(() -> typeWithoutFixedForm(script));
+    }
+
+    private static ScriptType typeWithoutFixedForm(Script script) {
+        if (WitnessProgram.of(script).isPresent()) {
+            return ScriptType.WITNESS_UNKNOWN;
+        }
+        return multisigKeys(script).isEmpty() ? ScriptType.OTHER : ScriptType.MULTISIG;
     }
 
     /** The key, hash or program in an output script, if its type has one. */

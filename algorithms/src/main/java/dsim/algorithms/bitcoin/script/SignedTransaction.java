@@ -98,9 +98,11 @@ final class SignedTransaction {
             out.putCountedBytes(i == input ? code : ByteString.empty());
             out.putInt(i != input && (kind == SINGLE || kind == NONE) ? 0 : each.sequence());
         }
-        int outputs = kind == NONE
-                ? 0
-                : kind == SINGLE ? input + 1 : transaction.outputs().size();
+        int outputs = switch (kind) {
+            case NONE -> 0;
+            case SINGLE -> input + 1;
+            default -> transaction.outputs().size();
+        };
         out.putCompactSize(outputs);
         for (int i = 0; i < outputs; i++) {
             (kind == SINGLE && i != input ? NOTHING : transaction.outputs().get(i)).write(out);

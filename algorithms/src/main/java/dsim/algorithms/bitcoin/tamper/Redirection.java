@@ -70,7 +70,11 @@ public record Redirection(int transaction, int output, Script script) {
     }
 
     private static String numbers(int count, String one) {
-        return count == 0 ? "none" : count == 1 ? one : "0 to " + (count - 1);
+        return switch (count) {
+            case 0 -> "none";
+            case 1 -> one;
+            default -> "0 to " + (count - 1);
+        };
     }
 
     static Transaction withOutput(Transaction transaction, int index, Script script) {

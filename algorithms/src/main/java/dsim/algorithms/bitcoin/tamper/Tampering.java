@@ -151,8 +151,10 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
 
         @Override
         public Optional<Script> script(OutPoint at) {
-            Optional<Script> known = Optional.ofNullable(revealed.get(at)).or(() -> others.script(at));
-            return known.filter(script -> !at.txid().equals(txid));
+            if (at.txid().equals(txid)) {
+                return Optional.empty();
+            }
+            return Optional.ofNullable(revealed.get(at)).or(() -> others.script(at));
         }
 
         @Override

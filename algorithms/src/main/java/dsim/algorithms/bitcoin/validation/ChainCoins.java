@@ -103,7 +103,10 @@ public final class ChainCoins implements Coins {
     @Override
     public Optional<Hash256> spender(OutPoint at) {
         Hash256 spender = spent.get(at);
-        return spender != null ? Optional.of(spender) : made.containsKey(at) ? Optional.empty() : below.spender(at);
+        if (spender != null) {
+            return Optional.of(spender);
+        }
+        return made.containsKey(at) ? Optional.empty() : below.spender(at);
     }
 
     @Override

@@ -101,15 +101,17 @@ final class CoinCheck {
         }
         boolean hasSeenAll = unknownOutputs == 0 || context.height().orElse(-1) == 0;
         boolean cannotRepeat = height > 0 && height >= context.network().rules().bip34() && height < REPEATS_FROM;
+        if (!hasSeenAll && !cannotRepeat) {
+            return Finding.of(
+                    Rule.NEW_OUTPUTS, outputReasons.build(), Result.NOT_CHECKED, "earlier blocks are unknown");
+        }
         return Finding.of(
                 Rule.NEW_OUTPUTS,
                 outputReasons.build(),
-                hasSeenAll || cannotRepeat ? Result.PASSED : Result.NOT_CHECKED,
+                Result.PASSED,
                 hasSeenAll
                         ? "no transaction repeats an earlier one with unspent outputs"
-                        : cannotRepeat
-                                ? "coinbases contain their heights (BIP 34), so transactions cannot repeat"
-                                : "earlier blocks are unknown");
+                        : "coinbases contain their heights (BIP 34), so transactions cannot repeat");
     }
 
     private Finding signatureChecks() {
@@ -225,9 +227,7 @@ final class CoinCheck {
         return Finding.of(
                 Rule.SPENT_OUTPUTS,
                 inputReasons.build(),
-                inputs == 0
-                        ? Result.NOT_APPLICABLE
-                        : unknown == 0 ? Result.PASSED : known == 0 ? Result.NOT_CHECKED : Result.PASSED_IN_PART,
+                coverage(unknown == 0, known),
                 inputs == 0 ? "the coinbase, the only transaction, spends nothing" : howMany(known, 0));
     }
 
@@ -236,10 +236,19 @@ final class CoinCheck {
         return Finding.of(
                 Rule.SCRIPTS,
                 scriptReasons.build(),
-                inputs == 0
-                        ? Result.NOT_APPLICABLE
-                        : judged == inputs ? Result.PASSED : judged == 0 ? Result.NOT_CHECKED : Result.PASSED_IN_PART,
+                coverage(judged == inputs, judged),
                 inputs == 0 ? "the coinbase, the only transaction, has no signature" : howMany(judged, unjudged));
+    }
+
+    /** The result of a rule for inputs that has found no violation in the checked ones. */
+    private Result coverage(boolean isComplete, int checked) {
+        if (inputs == 0) {
+            return Result.NOT_APPLICABLE;
+        }
+        if (isComplete) {
+            return Result.PASSED;
+        }
+        return checked == 0 ? Result.NOT_CHECKED : Result.PASSED_IN_PART;
     }
 
     private String howMany(int checked, int taproot) {
@@ -255,7 +264,10 @@ final class CoinCheck {
     }
 
     private static String part(String before, int count, String one, String many) {
-        return count == 0 ? "" : before + count + (count == 1 ? one : many);
+        if (count == 0) {
+            return "";
+        }
+        return before + count + (count == 1 ? one : many);
     }
 
     private Finding coinbaseValue() {

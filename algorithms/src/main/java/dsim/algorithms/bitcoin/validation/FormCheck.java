@@ -168,16 +168,24 @@ final class FormCheck {
     }
 
     private void version() {
-        RuleHeights from = context.network().rules();
-        int least = context.isFrom(from.bip65())
-                ? 4
-                : context.isFrom(from.bip66()) ? 3 : context.isFrom(from.bip34()) ? 2 : Integer.MIN_VALUE;
+        int least = leastVersion();
         int version = block.header().version();
         if (version < least) {
             violated(
                     "bad-version",
                     "version 0x" + HexFormat.of().toHexDigits(version) + ", the minimum at this height is " + least);
         }
+    }
+
+    private int leastVersion() {
+        RuleHeights from = context.network().rules();
+        if (context.isFrom(from.bip65())) {
+            return 4;
+        }
+        if (context.isFrom(from.bip66())) {
+            return 3;
+        }
+        return context.isFrom(from.bip34()) ? 2 : Integer.MIN_VALUE;
     }
 
     private void height() {

@@ -49,12 +49,13 @@ public final class ChordTheory implements StateSink {
                 && run.groups().stream().allMatch(group -> isLike(group.config(), config))
                 && members >= Math.max(MEMBERS_MIN, MUCH_LARGER * successors)
                 && StrictMath.pow(2, config.format().space().bits()) >= MUCH_LARGER * members;
-        return applies
-                ? ImmutableList.of("in the mean over random rings and keys, a lookup asks about "
-                        + (config.isClassroom() ? "½ · log2 N + 1 = " : "½ · log2 N − ½ · log2 r + 1 = ")
-                        + Numbers.fixed(StrictMath.log(members / successors) / StrictMath.log(2) / 2 + 1, 2)
-                        + " members, the owner counted")
-                : ImmutableList.of();
+        if (!applies) {
+            return ImmutableList.of();
+        }
+        return ImmutableList.of("in the mean over random rings and keys, a lookup asks about "
+                + (config.isClassroom() ? "½ · log2 N + 1 = " : "½ · log2 N − ½ · log2 r + 1 = ")
+                + Numbers.fixed(StrictMath.log(members / successors) / StrictMath.log(2) / 2 + 1, 2)
+                + " members, the owner counted");
     }
 
     /** Classroom nodes have no virtual members. */

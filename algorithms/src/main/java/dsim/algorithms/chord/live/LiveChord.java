@@ -100,27 +100,26 @@ public final class LiveChord implements AdvisingObserver {
     /** A key without a value is a failure, so that scripts notice it. */
     @Override
     public Optional<Document> report(ProgressListener listener) {
+        if (progress.answered() < progress.keys()) {
+            return Optional.empty();
+        }
         boolean isMissing = answer.filter(one ->
                         one.request().equals("get") && one.answer().value().isEmpty())
                 .isPresent();
-        return progress.answered() < progress.keys()
-                ? Optional.empty()
-                : Optional.of(new Document(
-                        answer.map(one -> one.request() + " " + one.key()).orElse("put") + " at " + node,
-                        isMissing ? Status.FAIL : Status.PASS,
-                        isMissing
-                                ? "there is no value for this key"
-                                : progress.keys() == 0 ? "the table has no rows" : "done",
-                        ImmutableList.<Section>builder()
-                                .addAll(sections())
-                                .add(Answer.in(List.of(
-                                        shortAnswer(),
-                                        Answer.of(
-                                                answer.map(this::identifier).orElse(""),
-                                                format.collisionWarning(storedKeys)))))
-                                .build(),
-                        Optional.empty(),
-                        ImmutableList.of()));
+        String success = progress.keys() == 0 ? "the table has no rows" : "done";
+        return Optional.of(new Document(
+                answer.map(one -> one.request() + " " + one.key()).orElse("put") + " at " + node,
+                isMissing ? Status.FAIL : Status.PASS,
+                isMissing ? "there is no value for this key" : success,
+                ImmutableList.<Section>builder()
+                        .addAll(sections())
+                        .add(Answer.in(List.of(
+                                shortAnswer(),
+                                Answer.of(
+                                        answer.map(this::identifier).orElse(""), format.collisionWarning(storedKeys)))))
+                        .build(),
+                Optional.empty(),
+                ImmutableList.of()));
     }
 
     private Answer shortAnswer() {

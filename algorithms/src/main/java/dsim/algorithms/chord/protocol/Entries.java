@@ -38,7 +38,10 @@ final class Entries {
     }
 
     Slot slotOf(Entry entry) {
-        return entry.isRemovalOfAnyKey() ? anySlot(entry.id()) : new Slot(entry.id(), separatesKeys ? entry.key() : "");
+        if (entry.isRemovalOfAnyKey()) {
+            return anySlot(entry.id());
+        }
+        return new Slot(entry.id(), separatesKeys ? entry.key() : "");
     }
 
     /** The slot that is meant by a request without a key. */

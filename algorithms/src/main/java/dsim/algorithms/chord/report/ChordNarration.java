@@ -54,12 +54,7 @@ public final class ChordNarration {
                         (node, answered) -> nodeNames.apply(node) + ": " + answered.request() + " " + answered.key()
                                 + (answered.keys() == 1 ? "" : " and " + Numbers.counted(answered.keys() - 1, "other"))
                                 + (answered.answer().isOk() ? result(answered) : ": the owner does not answer"))
-                .on(
-                        Progress.class,
-                        (node, progress) -> progress.keys() == 1
-                                ? ""
-                                : progress.answered() + " of " + progress.keys() + " keys are stored"
-                                        + (progress.failed() == 0 ? "" : ", but for " + progress.failed()))
+                .on(Progress.class, (node, progress) -> stored(progress))
                 .on(Left.class, (node, left) -> names.withId(node, left.self()) + " is no longer a member")
                 .on(
                         Joined.class,
@@ -68,22 +63,29 @@ public final class ChordNarration {
                 .on(NotJoined.class, (node, none) -> nodeNames.apply(node) + " cannot join: " + none.reason());
     }
 
+    private static String stored(Progress progress) {
+        if (progress.keys() == 1) {
+            return "";
+        }
+        return progress.answered() + " of " + progress.keys() + " keys are stored"
+                + (progress.failed() == 0 ? "" : ", but for " + progress.failed());
+    }
+
     /** The neighbours of a node, as a clause. */
     String linked(String node, Linked linked) {
-        boolean isAlone = linked.predecessor().isEmpty() && linked.successors().equals(List.of(linked.self()));
-        return names.withId(node, linked.self()) + " "
-                + (isAlone
-                        ? "is a ring of one member"
-                        : "has "
-                                + linked.predecessor()
-                                        .map(peer -> "predecessor " + names.of(peer))
-                                        .orElse("no predecessor yet")
-                                + (linked.successors().equals(List.of(linked.self()))
-                                        ? " and is its own successor"
-                                        : " and successors "
-                                                + names(linked.successors().stream()
-                                                        .limit(SHOWN)
-                                                        .toList())));
+        String member = names.withId(node, linked.self());
+        boolean isOwnSuccessor = linked.successors().equals(List.of(linked.self()));
+        if (isOwnSuccessor && linked.predecessor().isEmpty()) {
+            return member + " is a ring of one member";
+        }
+        String predecessor = linked.predecessor()
+                .map(peer -> "predecessor " + names.of(peer))
+                .orElse("no predecessor yet");
+        String successors = isOwnSuccessor
+                ? "is its own successor"
+                : "successors "
+                        + names(linked.successors().stream().limit(SHOWN).toList());
+        return member + " has " + predecessor + " and " + successors;
     }
 
     private static String result(Answered answered) {

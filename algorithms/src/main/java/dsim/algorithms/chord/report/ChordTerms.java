@@ -25,9 +25,10 @@ record ChordTerms(ChordConfig config) {
 
     /** The keys of the exercise, in the user's order. */
     ImmutableList<String> keys() {
-        return config.givenKeys()
-                .filter(any -> config.placement().ids().isPresent())
-                .orElse(ImmutableList.of());
+        if (config.placement().ids().isEmpty()) {
+            return ImmutableList.of();
+        }
+        return config.givenKeys().orElse(ImmutableList.of());
     }
 
     /** Whether a request is one of the exercise's lookups. */

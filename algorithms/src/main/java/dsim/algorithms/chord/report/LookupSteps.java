@@ -81,7 +81,7 @@ public final class LookupSteps implements Terms {
     public Optional<String> identifierOf(Address node) {
         boolean isShort = config.virtual() == 1
                 && (terms.hasGivenIds() || config.format().space().bits() <= RingReport.SHORT_BITS);
-        return Optional.ofNullable(origins.get(node)).filter(any -> isShort).map(Peer::toString);
+        return isShort ? Optional.ofNullable(origins.get(node)).map(Peer::toString) : Optional.empty();
     }
 
     @Override

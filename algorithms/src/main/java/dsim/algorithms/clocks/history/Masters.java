@@ -50,9 +50,10 @@ public final class Masters implements RoleTracker, Condition, StateSink {
 
     @Override
     public String explanation() {
-        return masters.isEmpty()
-                ? "no node is master"
-                : masters.stream().map(Address::host).collect(Collectors.joining(" and "))
-                        + (holds() ? " polls" : " are masters at the same time");
+        if (masters.isEmpty()) {
+            return "no node is master";
+        }
+        return masters.stream().map(Address::host).collect(Collectors.joining(" and "))
+                + (holds() ? " polls" : " are masters at the same time");
     }
 }

@@ -102,8 +102,8 @@ final class ClockDiscipline<T> {
     /** Makes the next small step of a correction. */
     void slew() {
         Duration most = SLEW_STEP.dividedBy(SLEW_SHARE);
-        Duration step =
-                remaining.abs().compareTo(most) <= 0 ? remaining : remaining.isNegative() ? most.negated() : most;
+        Duration fullStep = remaining.isNegative() ? most.negated() : most;
+        Duration step = remaining.abs().compareTo(most) <= 0 ? remaining : fullStep;
         context.adjustClock(step);
         remaining = remaining.minus(step);
         if (!remaining.isZero()) {

@@ -78,8 +78,11 @@ final class SwingDetector {
         last = correction;
         hasReported = false;
         hasSuspected = reversals == ROUNDS_SUSPICIOUS || undoings == ROUNDS_SUSPICIOUS;
+        if (!hasSuspected) {
+            return Optional.empty();
+        }
         boolean isUndamped = Math.abs(lastFactor + 1) <= FACTOR_TOLERANCE;
-        return hasSuspected ? Optional.of(isUndamped ? WRONG_SIGN : WRONG_SIGN_OR_OUTDATED) : Optional.empty();
+        return Optional.of(isUndamped ? WRONG_SIGN : WRONG_SIGN_OR_OUTDATED);
     }
 
     private void countReversal(double correction) {

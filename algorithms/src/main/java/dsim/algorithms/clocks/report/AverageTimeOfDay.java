@@ -61,15 +61,17 @@ final class AverageTimeOfDay implements MessageSink {
         if (absent.isEmpty()) {
             return "The master corrects the clocks to the average, " + average + ".";
         }
+        String first = "The first round, without " + ClockTables.names(absent) + ", gives the average " + average + ".";
+        if (!agreeAtEnd) {
+            return first;
+        }
         Set<Address> running = history.clocks().running().keySet();
         String meeting = history.timeAtFirstReading(running.iterator().next())
-                .filter(any -> agreeAtEnd)
                 .map(time -> ClockTerms.isZero(Duration.between(averaged, time)) ? averaged : time)
                 .map(time -> "All running clocks finally meet at " + ClockTerms.timeOfDay(time)
                         + ", plus the time that has passed. ")
                 .orElse("");
-        return meeting + "The first round, without " + ClockTables.names(absent) + ", gives the average " + average
-                + ".";
+        return meeting + first;
     }
 
     private Table table(FirstRound firstRound) {

@@ -117,9 +117,11 @@ public final class ClockSteps implements Terms {
 
     @Override
     public Optional<Clock> clockOf(Address node) {
+        if (isUnknown(node)) {
+            return Optional.empty();
+        }
         return history.clocks()
                 .offsetNanos(node)
-                .filter(any -> !isUnknown(node))
                 .map(nanos ->
                         new Clock(Math.round(nanos / 1e6), history.clocks().showTimesOfDay()));
     }

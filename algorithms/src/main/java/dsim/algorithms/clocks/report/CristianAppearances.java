@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -89,9 +90,8 @@ public final class CristianAppearances implements Function<TraceEvent, Map<Addre
     private Appearance onCorrection(Address client, Corrected corrected, Appearance now) {
         Estimates estimates = clocks.history().estimates();
         boolean isFirst = !clocks.history().clocks().isCorrectedAgain(client);
-        List<Appearance> stages = estimates
-                .fastestUsed()
-                .filter(used -> isFirst)
+        Optional<Exchange> explained = isFirst ? estimates.fastestUsed() : Optional.empty();
+        List<Appearance> stages = explained
                 .map(used -> explain(client.host(), used, estimates.usedCount(), now))
                 .orElse(List.of());
         return now.stages(stages)

@@ -73,10 +73,14 @@ public record CourseFormat(
 
         @Override
         public Optional<Decoded<CourseMessage>> decode(ByteBuffer in) throws MalformedMessageException {
-            return (dialect == Dialect.REPORT
-                            ? time(in)
-                            : isSlave ? fromMaster(in) : number(in).map(OffsetReport::new))
-                    .map(message -> new Decoded<>(Optional.empty(), message));
+            return message(in).map(message -> new Decoded<>(Optional.empty(), message));
+        }
+
+        private Optional<? extends CourseMessage> message(ByteBuffer in) throws MalformedMessageException {
+            if (dialect == Dialect.REPORT) {
+                return time(in);
+            }
+            return isSlave ? fromMaster(in) : number(in).map(OffsetReport::new);
         }
 
         private Optional<CourseMessage> time(ByteBuffer in) throws MalformedMessageException {

@@ -40,18 +40,21 @@ public final class ElectionChecks {
                             Optional<Objection> objection = objection(leadership);
                             return objection.isPresent()
                                     ? explanation.of(objection.get(), leadership)
-                                    : leadership.name(leadership.holders().get(0))
-                                            + (leadership.live() == 1
-                                                    ? (leadership.hasFollowerTakenOver()
-                                                            ? " has taken over"
-                                                            : " leads, but is alone")
-                                                    : " leads, and all " + leadership.live() + " live nodes know it");
+                                    : agreement(leadership);
                         },
                         leadership -> objection(leadership)
                                 .map(objection -> objection.member().node()))
                 .involving(state::holders)
                 .judging("node", () -> state.live() > 1 || state.hasFollowerTakenOver() ? state.live() : 0)
                 .advising("Add a node, so that at least two are running");
+    }
+
+    private static String agreement(Leadership leadership) {
+        String leader = leadership.name(leadership.holders().get(0));
+        if (leadership.live() == 1) {
+            return leader + (leadership.hasFollowerTakenOver() ? " has taken over" : " leads, but is alone");
+        }
+        return leader + " leads, and all " + leadership.live() + " live nodes know it";
     }
 
     /**

@@ -92,7 +92,7 @@ public final class ObservedElection {
         boolean isPartOfStart = occasion.kind() == Occasion.Kind.START && later.kind() == Occasion.Kind.JOIN;
         boolean lacksCause = occasion.kind() == Occasion.Kind.FALSE_ALARM || occasion.kind() == Occasion.Kind.UNKNOWN;
         if (lacksCause && later.isFailure()) {
-            replacedOccasion = Optional.of(occasion).filter(any -> !messages.isEmpty());
+            replacedOccasion = messages.isEmpty() ? Optional.empty() : Optional.of(occasion);
             occasion = later;
         } else if (later.changesMembers() && !isPartOfStart) {
             laterOccasions.add(later);

@@ -146,7 +146,7 @@ final class Occasions implements TraceSink {
     Occasion explain(TraceEvent event, boolean isForStranger) {
         boolean hasLateMessage = heldUp.explainElectionOf(event.node());
         boolean missesLeader = event.subject() instanceof LeaderLost;
-        Optional<Occasion> returned = lastReturn.filter(any -> !missesLeader);
+        Optional<Occasion> returned = missesLeader ? Optional.empty() : lastReturn;
         lastReturn = Optional.empty();
         Address node = event.node();
         Address leader = nodes.get(leaders.get(node));

@@ -138,19 +138,23 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         if (own.label().equals(WAITING)) {
             return node + " knows no leader";
         }
-        return electing.contains(event.node())
-                ? node + " starts an election"
-                : node + " " + (own.pointer().isPresent() ? own.label() : own.group());
+        if (electing.contains(event.node())) {
+            return node + " starts an election";
+        }
+        return node + " " + (own.pointer().isPresent() ? own.label() : own.group());
     }
 
     /** The label begins with the member's id, unless the node's name already shows the id. */
     Appearance of(MemberStatus member) {
         String id = member.self().toString();
         boolean isInName = member.node().host().replaceFirst("^\\D+", "").equals(id);
-        Appearance look = state(
-                member, words -> Appearance.of(isInName ? words : "id " + id + (words.isEmpty() ? "" : ", " + words)));
+        Appearance look = state(member, words -> Appearance.of(isInName ? words : withId(id, words)));
         Double turn = turns.get(member.node());
         return turn == null ? look : look.turn(turn);
+    }
+
+    private static String withId(String id, String words) {
+        return "id " + id + (words.isEmpty() ? "" : ", " + words);
     }
 
     private Appearance state(MemberStatus member, Function<String, Appearance> labelled) {

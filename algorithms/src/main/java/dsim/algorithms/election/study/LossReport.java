@@ -259,9 +259,10 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     private static Value median(LossResult result) {
         double millis = result.medianMillis();
-        return Double.isNaN(millis)
-                ? Value.NONE
-                : Value.of(millis < 1000 ? Numbers.fixed(millis, 0) + " ms" : Numbers.fixed(millis / 1000, 1) + " s");
+        if (Double.isNaN(millis)) {
+            return Value.NONE;
+        }
+        return Value.of(millis < 1000 ? Numbers.fixed(millis, 0) + " ms" : Numbers.fixed(millis / 1000, 1) + " s");
     }
 
     private static Table.Columns<LossResult> rows(String key, String title, List<LossResult> ofSize) {

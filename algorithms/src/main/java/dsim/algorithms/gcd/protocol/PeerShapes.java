@@ -52,7 +52,11 @@ final class PeerShapes {
 
     /** The shape to try once after a peer has closed the connection without an answer. */
     Optional<Asking> otherAsking(ProcessId peer) {
-        return format.otherAsking().filter(shape -> !asking.containsKey(peer) && retried.add(peer));
+        Optional<Asking> other = format.otherAsking();
+        if (other.isEmpty() || asking.containsKey(peer)) {
+            return Optional.empty();
+        }
+        return retried.add(peer) ? other : Optional.empty();
     }
 
     /** The shapes in which a leader is announced to a peer; for an empty entry, this node's format decides. */

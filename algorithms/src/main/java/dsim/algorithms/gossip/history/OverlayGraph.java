@@ -128,12 +128,13 @@ public abstract class OverlayGraph implements TraceSink {
      */
     Measurement diameter() {
         OverlayPaths now = paths();
-        return now.largest() == 0
-                ? Measurement.NONE
-                : new Measurement(
-                        now.largest(),
-                        now.least() < now.most() ? OptionalDouble.empty() : OptionalDouble.of(now.least()),
-                        ImmutableMap.of("least", (double) now.least(), "most", (double) now.most()));
+        if (now.largest() == 0) {
+            return Measurement.NONE;
+        }
+        return new Measurement(
+                now.largest(),
+                now.least() < now.most() ? OptionalDouble.empty() : OptionalDouble.of(now.least()),
+                ImmutableMap.of("least", (double) now.least(), "most", (double) now.most()));
     }
 
     private OverlayPaths paths() {

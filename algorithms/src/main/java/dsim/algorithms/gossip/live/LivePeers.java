@@ -134,15 +134,14 @@ public final class LivePeers implements AdvisingObserver {
 
     @Override
     public ImmutableList<Section> sections() {
+        if (joined.isEmpty()) {
+            return ImmutableList.of();
+        }
         String messages = "This run has received " + Numbers.counted(received, "new gossip message") + ".";
-        return joined.isEmpty()
-                ? ImmutableList.of()
-                : ImmutableList.of(Answer.in(List.of(
-                        Answer.of(messages, GossipAnswer.duplicates(received, copies - received)),
-                        new DeathReports(deaths, new SeedEntries()).answer(),
-                        joined.size() == 1
-                                ? Answer.of(neighboursOf(joined.iterator().next()))
-                                : degrees())));
+        return ImmutableList.of(Answer.in(List.of(
+                Answer.of(messages, GossipAnswer.duplicates(received, copies - received)),
+                new DeathReports(deaths, new SeedEntries()).answer(),
+                joined.size() == 1 ? Answer.of(neighboursOf(joined.iterator().next())) : degrees())));
     }
 
     private String neighboursOf(String peer) {

@@ -57,8 +57,10 @@ public record FailureDetection(
      * that would be too late, so the count waits until just before the next request.
      */
     public Duration countAfter() {
+        if (misses != 1) {
+            return answerWithin;
+        }
         return livenessEvery
-                .filter(every -> misses == 1)
                 .map(every -> Comparators.max(answerWithin, every.minusNanos(1000)))
                 .orElse(answerWithin);
     }
@@ -70,6 +72,6 @@ public record FailureDetection(
     public Tolerance tolerance() {
         return Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK)
                 .forCheck("no-duplicate-delivery", FaultKind.values())
-                .withTimeout(livenessEvery.filter(any -> misses > 1).orElse(answerWithin));
+                .withTimeout(misses > 1 ? livenessEvery.orElse(answerWithin) : answerWithin);
     }
 }

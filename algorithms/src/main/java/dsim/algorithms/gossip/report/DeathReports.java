@@ -105,10 +105,11 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
     private static String reporters(List<Report> about) {
         Report first = about.get(0);
         List<String> names = about.stream().map(Report::reporter).distinct().toList();
-        return DeathWords.reporters(names, first.atNanos())
-                + (first.misses() == 0
-                        ? ", when its restart is noticed"
-                        : ", after " + first.misses() + (first.misses() == 1 ? " missed reply" : " missed replies"));
+        String reporters = DeathWords.reporters(names, first.atNanos());
+        if (first.misses() == 0) {
+            return reporters + ", when its restart is noticed";
+        }
+        return reporters + ", after " + first.misses() + (first.misses() == 1 ? " missed reply" : " missed replies");
     }
 
     private static String removal(List<Removal> removed) {

@@ -53,20 +53,20 @@ public record GossipTheory(
     public static ImmutableList<String> of(Deployment<PeerConfig> run, ImmutableSet<Departure> departures) {
         boolean isUniform =
                 run.groups().stream().skip(1).allMatch(group -> group.config().equals(run.config()));
-        return isUniform
-                ? new GossipTheory(
-                                run.nodes().size(),
-                                run.config(),
-                                departures.contains(Departure.OTHER_DROP) ? Optional.empty() : loss(run),
-                                run.others().stream()
-                                        .flatMap(other -> other instanceof SeedConfig seed
-                                                ? seed.listLimit().stream()
-                                                : Stream.empty())
-                                        .reduce(Integer.MAX_VALUE, Math::min),
-                                !run.actions().isEmpty(),
-                                departures)
-                        .statements()
-                : ImmutableList.of();
+        if (!isUniform) {
+            return ImmutableList.of();
+        }
+        return new GossipTheory(
+                        run.nodes().size(),
+                        run.config(),
+                        departures.contains(Departure.OTHER_DROP) ? Optional.empty() : loss(run),
+                        run.others().stream()
+                                .flatMap(other ->
+                                        other instanceof SeedConfig seed ? seed.listLimit().stream() : Stream.empty())
+                                .reduce(Integer.MAX_VALUE, Math::min),
+                        !run.actions().isEmpty(),
+                        departures)
+                .statements();
     }
 
     private static Optional<Double> loss(Deployment<PeerConfig> run) {
@@ -138,7 +138,10 @@ public record GossipTheory(
     /** ⌊N²/4⌋, or ⌊(N − 1)²/4⌋ + 1 if n does not count the newcomer. */
     private long halfGraphLinks() {
         long n = peers;
-        return n < 2 ? 0 : config.attachment().attach() == Rule.TOP_HALF ? n * n / 4 : (n - 1) * (n - 1) / 4 + 1;
+        if (n < 2) {
+            return 0;
+        }
+        return config.attachment().attach() == Rule.TOP_HALF ? n * n / 4 : (n - 1) * (n - 1) / 4 + 1;
     }
 
     /** The first m newcomers know fewer than m peers. */
@@ -166,7 +169,7 @@ public record GossipTheory(
                 onlyIf(isLossless(), "a message costs 2E − (N − 1) copies once all N peers are connected by E links");
             case FLOOD_BACK ->
                 onlyIf(isLossless(), "a message costs 2E copies once all peers are connected by E links");
-            case FANOUT -> loss.filter(any -> isComplete).map(lost -> fanout(how.fanout(), lost));
+            case FANOUT -> isComplete ? loss.map(lost -> fanout(how.fanout(), lost)) : Optional.empty();
             case PUSH -> {
                 double rounds = StrictMath.log(peers) / LN2 + StrictMath.log(peers);
                 yield onlyIf(

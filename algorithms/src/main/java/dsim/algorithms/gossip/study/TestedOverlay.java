@@ -40,6 +40,6 @@ record TestedOverlay(Tally degrees, PowerLawStudy study, boolean isExponential) 
 
     /** Empty if the test was skipped, or if the tail is too short for the test to mean anything. */
     Optional<Bootstrap> test() {
-        return study.bootstrap().filter(any -> study.finding() != PowerLawStudy.Finding.NOT_ENOUGH_DATA);
+        return study.finding() == PowerLawStudy.Finding.NOT_ENOUGH_DATA ? Optional.empty() : study.bootstrap();
     }
 }

@@ -57,7 +57,10 @@ final class CalendarTime {
             return Optional.empty();
         }
         String half = time.group(5);
-        int hour = half == null ? number(time, 1) : number(time, 1) % 12 + (Ascii.equalsIgnoreCase(half, "p") ? 12 : 0);
+        int hour = number(time, 1);
+        if (half != null) {
+            hour = hour % 12 + (Ascii.equalsIgnoreCase(half, "p") ? 12 : 0);
+        }
         int offsetMinutes = ("-".equals(time.group(6)) ? -1 : 1) * (number(time, 7) * 60 + number(time, 8));
         long minutes = (date.toEpochDay() * 24 + hour) * 60 + number(time, 2) - offsetMinutes;
         String fraction = Strings.padEnd(Strings.nullToEmpty(time.group(4)), 6, '0');

@@ -83,7 +83,7 @@ final class QuoteRows {
         for (TableRow row : table.rows()) {
             boolean omitsTime =
                     first.time() == 0 && first.base() == 1 && row.width() == 3 && CurrencyNames.isCode(row.cell(0));
-            Columns at = named.filter(any -> !omitsTime).orElseGet(() -> positions(table, row));
+            Columns at = named.isPresent() && !omitsTime ? named.get() : positions(table, row);
             if (named.isPresent() && at.price().isHalted(row, cells)) {
                 halted++;
             } else {

@@ -35,7 +35,7 @@ record ClientConfig(
 
     /** The tiers, unless the peer is given a tracker that differs from its torrent's tracker. */
     ImmutableList<TrackerTier> tiers() {
-        return trackers.filter(all -> peer.tracker().equals(torrent.tracker().address()))
-                .orElse(ImmutableList.of());
+        boolean usesTorrentsTracker = peer.tracker().equals(torrent.tracker().address());
+        return usesTorrentsTracker ? trackers.orElse(ImmutableList.of()) : ImmutableList.of();
     }
 }

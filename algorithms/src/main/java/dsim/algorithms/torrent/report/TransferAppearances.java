@@ -107,8 +107,12 @@ public final class TransferAppearances implements Function<TraceEvent, Map<Addre
                     .group("is downloading", Meaning.PENDING)
                     .share(share);
         }
-        return Appearance.of(isSwarm ? "seed" : start.missing() == 0 ? "server" : percent)
-                .group("has the whole file", Meaning.SETTLED)
-                .share(1);
+        String label = percent;
+        if (isSwarm) {
+            label = "seed";
+        } else if (start.missing() == 0) {
+            label = "server";
+        }
+        return Appearance.of(label).group("has the whole file", Meaning.SETTLED).share(1);
     }
 }

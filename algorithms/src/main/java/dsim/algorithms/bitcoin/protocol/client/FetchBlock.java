@@ -143,8 +143,8 @@ final class FetchBlock implements PeerTask {
                 || connection.isWaiting(ClientTimer.EARLIER_BLOCKS_TIMEOUT)) {
             finish(PeerConnection.ended(why) + " during the search of earlier blocks");
         } else {
-            String command =
-                    connection.isWaiting(ClientTimer.BLOCK_TIMEOUT) ? "getdata" : isListed ? "getblocks" : "getheaders";
+            String listing = isListed ? "getblocks" : "getheaders";
+            String command = connection.isWaiting(ClientTimer.BLOCK_TIMEOUT) ? "getdata" : listing;
             String hint = connection.isWaiting(ClientTimer.BLOCK_TIMEOUT)
                     ? ", as nodes do for old blocks at their upload limit"
                     : "";

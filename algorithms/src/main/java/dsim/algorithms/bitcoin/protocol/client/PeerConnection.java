@@ -159,10 +159,11 @@ final class PeerConnection {
         switch (garbled.error()) {
             case OTHER_NETWORK -> fail(Failure.WRONG_NETWORK, "it sent " + garbled.description());
             case NO_MAGIC -> {
-                boolean isText = isText(garbled.bytes());
-                fail(
-                        isText ? Failure.NOT_BITCOIN : theirs.isEmpty() ? Failure.ENCRYPTED : Failure.MALFORMED,
-                        "it sent " + (isText ? "text" : garbled.description()));
+                if (isText(garbled.bytes())) {
+                    fail(Failure.NOT_BITCOIN, "it sent text");
+                } else {
+                    fail(theirs.isEmpty() ? Failure.ENCRYPTED : Failure.MALFORMED, "it sent " + garbled.description());
+                }
             }
             case OVERSIZE -> fail(Failure.MALFORMED, "it announced " + garbled.description());
             case WRONG_CHECKSUM -> failIfNeeded(Failure.CHECKSUM, garbled);

@@ -73,11 +73,12 @@ public record Submission(
 
     /** Without mining, the last version may meet its target by chance. */
     private static Optional<Variant> variant(Step step, Tampering tampering) {
+        if (step == Step.ORIGINAL) {
+            return Optional.of(new Variant(step, tampering.original()));
+        }
         Variant last = tampering.last();
-        return step == Step.ORIGINAL
-                ? Optional.of(new Variant(step, tampering.original()))
-                : step == Step.MINED && last.block().header().hasProofOfWork()
-                        ? Optional.of(last)
-                        : tampering.variant(step);
+        return step == Step.MINED && last.block().header().hasProofOfWork()
+                ? Optional.of(last)
+                : tampering.variant(step);
     }
 }
