@@ -77,7 +77,7 @@ public record Untested(
         long overAt = endOfRandomFaults(scenario);
         boolean hasRandomFaults = scenario.chaos().isPresent() || overAt > 0;
         Function<ExpectationSpec, Optional<Trigger>> unplanned =
-                claim -> Triggers.unplannedEvent(claim, scenario.faults()).filter(any -> hasRandomFaults);
+                claim -> hasRandomFaults ? Triggers.unplannedEvent(claim, scenario.faults()) : Optional.empty();
         return new Untested(
                 reading.setAside(),
                 IntStream.range(0, scenario.claims().size())

@@ -152,6 +152,7 @@ public record GradeReport(
     /** The short form leaves out the students who have passed without a remark. */
     private Answer answer(List<Mark> marks, List<Section> points) {
         String teachers = groups(marks, Submission::teachers);
+        String ending = teachers.isEmpty() ? "." : ", and yours in " + teachers + ".";
         boolean isLackedByAll = !marks.isEmpty()
                 && marks.stream().allMatch(mark -> mark.submission().lack().isPresent());
         boolean hasNoFaults = marks.stream()
@@ -164,8 +165,7 @@ public record GradeReport(
                         hasNoFaults ? "No faults were injected. To add random faults, use --storm." : "",
                         marks.isEmpty()
                                 ? ""
-                                : "The student's programs run in " + groups(marks, Submission::groups)
-                                        + (teachers.isEmpty() ? "." : ", and yours in " + teachers + "."),
+                                : "The student's programs run in " + groups(marks, Submission::groups) + ending,
                         marks.stream().anyMatch(mark -> mark.result() == Mark.Result.OPEN)
                                 ? "An open result is neither a pass nor a failure: decide it by what was observed."
                                 : "",

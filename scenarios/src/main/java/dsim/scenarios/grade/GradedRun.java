@@ -81,7 +81,7 @@ public record GradedRun(
 
     /** An incident of a run that has not passed. */
     Optional<String> cause(Note kind) {
-        return note(kind).filter(any -> isUnpassed());
+        return isUnpassed() ? note(kind) : Optional.empty();
     }
 
     /** Whether the run has not passed for another reason than that its random faults missed. */
@@ -130,8 +130,10 @@ public record GradedRun(
      * @param hasOtherWording whether facts are missing in all runs
      */
     List<CheckResult> ownFailures(boolean hasOtherWording) {
-        return failed().filter(any -> note(Note.TEACHER).isEmpty())
-                .filter(failure -> !(hasOtherWording && failure.kind() == CheckResult.Kind.NEEDS_ALL_FACTS))
+        if (note(Note.TEACHER).isPresent()) {
+            return List.of();
+        }
+        return failed().filter(failure -> !(hasOtherWording && failure.kind() == CheckResult.Kind.NEEDS_ALL_FACTS))
                 .toList();
     }
 }

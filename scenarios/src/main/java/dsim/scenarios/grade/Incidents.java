@@ -114,9 +114,10 @@ final class Incidents implements StepListener, StateSink {
 
     private String lastWords(Address node) {
         ProgramObservation words = lastWords.get(node);
-        return words instanceof ProgramObservation.Printed printed
-                ? " after the line '" + Ascii.truncate(printed.line(), QUOTED, "...") + "'"
-                : words == null ? "" : " after " + words;
+        if (words instanceof ProgramObservation.Printed printed) {
+            return " after the line '" + Ascii.truncate(printed.line(), QUOTED, "...") + "'";
+        }
+        return words == null ? "" : " after " + words;
     }
 
     /** The first incident of each kind. */

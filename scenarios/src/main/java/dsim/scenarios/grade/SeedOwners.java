@@ -35,10 +35,11 @@ final class SeedOwners {
                 return Optional.of("the seed is not in the list of students"
                         + (student(similar).isPresent() ? ", which has " + similar + ", another seed" : ""));
             }
-            return others.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("the same seed as " + String.join(", ", Iterables.limit(others, NAMED_MAX))
-                            + (others.size() > NAMED_MAX ? ", ..." : ""));
+            if (others.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of("the same seed as " + String.join(", ", Iterables.limit(others, NAMED_MAX))
+                    + (others.size() > NAMED_MAX ? ", ..." : ""));
         });
     }
 

@@ -109,9 +109,10 @@ public record Submission(
     /** A duty of the class as this student has it. It is empty if the class list gives this student other checks. */
     Optional<Duty> own(Duty ofClass) {
         Duty.Id id = ofClass.id();
-        return id.checker().isEmpty()
-                ? Optional.ofNullable(checksWithPoints.get(id.check()))
-                : Optional.of(ofClass).filter(any -> id.checker().equals(checkers.get(id.check())));
+        if (id.checker().isEmpty()) {
+            return Optional.ofNullable(checksWithPoints.get(id.check()));
+        }
+        return id.checker().equals(checkers.get(id.check())) ? Optional.of(ofClass) : Optional.empty();
     }
 
     private static ImmutableMap<Integer, String> checkers(Scenario scenario) {

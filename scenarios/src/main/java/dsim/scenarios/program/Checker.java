@@ -80,8 +80,10 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
 
     /** The checker of an expectation, if it has one. */
     public static Optional<Checker<?>> of(ExpectationSpec claim) {
+        if (!claim.isDueAtEnd()) {
+            return Optional.empty();
+        }
         return claim.judgedCheck()
-                .filter(any -> claim.isDueAtEnd())
                 .flatMap(check ->
                         check.factory() instanceof Checker<?> checker ? Optional.of(checker) : Optional.empty());
     }

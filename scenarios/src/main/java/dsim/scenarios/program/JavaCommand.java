@@ -73,7 +73,8 @@ public record JavaCommand(
             checkArgument(
                     String.join(" ", words).matches("[0-9]{0,5}"), "expected a port or nothing after 'rmiregistry'");
         }
-        String path = kind == Kind.JAR ? "" : classPath.orElse(kind == Kind.CLASS ? "." : "");
+        String defaultPath = kind == Kind.CLASS ? "." : "";
+        String path = kind == Kind.JAR ? "" : classPath.orElse(defaultPath);
         return new JavaCommand(
                 environment,
                 ImmutableList.copyOf(options),

@@ -39,13 +39,14 @@ public final class FaultPlan {
         List<String> now = faults(changed);
         List<String> gone =
                 faults(written).stream().filter(fault -> !now.contains(fault)).toList();
-        return gone.isEmpty() || now.isEmpty()
-                ? Optional.empty()
-                : Optional.of("--set has replaced the scenario's own " + (gone.size() == 1 ? "fault " : "faults ")
-                        + String.join(", ", Iterables.limit(gone, QUOTED_MAX))
-                        + (gone.size() > QUOTED_MAX ? " and others" : "")
-                        + ". To add a fault instead, use --crash, --partition or --set 'faults["
-                        + faults(written).size() + "]={...}'");
+        if (gone.isEmpty() || now.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("--set has replaced the scenario's own " + (gone.size() == 1 ? "fault " : "faults ")
+                + String.join(", ", Iterables.limit(gone, QUOTED_MAX))
+                + (gone.size() > QUOTED_MAX ? " and others" : "")
+                + ". To add a fault instead, use --crash, --partition or --set 'faults["
+                + faults(written).size() + "]={...}'");
     }
 
     /**

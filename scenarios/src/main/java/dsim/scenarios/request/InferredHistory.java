@@ -96,8 +96,10 @@ final class InferredHistory {
     }
 
     private static Edit shortened(Edit edit) {
+        if (!edit.isWithin("faults")) {
+            return edit;
+        }
         return YamlText.mapping(edit.text())
-                .filter(any -> edit.isWithin("faults"))
                 .flatMap(ShortFault::of)
                 .map(fault -> new Edit(
                         Edit.Author.USER, new Edit.Given(fault.option().flag(), fault.text()), edit.toString()))

@@ -58,8 +58,10 @@ final class SizeLimit {
         Duration present = ValueTypes.DURATION.parse(ends.get(1)).minus(forFaults);
         boolean isOfEarlierSize = neededTime(earlier, input, size).equals(Optional.of(present));
         Duration limit = Comparators.max(needed, isOfEarlierSize ? size.usualLimit() : present);
+        if (limit.equals(present)) {
+            return Optional.empty();
+        }
         return Optional.of(
-                        Edit.ofDsim("stop.done-between=" + ends.get(0) + ".." + FaultPlan.text(limit.plus(forFaults))))
-                .filter(any -> !limit.equals(present));
+                Edit.ofDsim("stop.done-between=" + ends.get(0) + ".." + FaultPlan.text(limit.plus(forFaults))));
     }
 }

@@ -61,9 +61,9 @@ public final class EventText {
      * @param message the identity of the message that it is about, if it is known
      */
     public static String columns(TraceEvent event, Optional<MessageIdentity> message) {
+        String direction = event.kind() == TraceEvent.Kind.DELIVER ? "from " : "to ";
         String between = message.isEmpty() && isSomebody(event.peer())
-                ? (event.kind() == TraceEvent.Kind.DELIVER ? "from " : "to ")
-                        + event.peer().host()
+                ? direction + event.peer().host()
                 : "";
         String line = String.format(
                 Locale.ROOT,

@@ -45,8 +45,11 @@ final class LocalTraffic implements TraceSink {
     }
 
     Optional<String> warning(Scenario scenario) {
-        return local.filter(node -> !hasUsedLink && describesLinks(scenario))
-                .map(node -> "the settings of 'network' and the faults of links affected no message, since all traffic"
+        if (hasUsedLink || !describesLinks(scenario)) {
+            return Optional.empty();
+        }
+        return local.map(
+                node -> "the settings of 'network' and the faults of links affected no message, since all traffic"
                         + " stayed within a node, such as " + node.host()
                         + ". Start each participant as a node of its own, with "
                         + "a command line of its own");

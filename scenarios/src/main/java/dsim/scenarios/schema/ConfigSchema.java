@@ -146,8 +146,10 @@ public final class ConfigSchema<C extends Record> {
             return min + " to " + max;
         } else if (!max.isEmpty()) {
             return "at most " + max;
+        } else if (min.isEmpty()) {
+            return "";
         }
-        return min.isEmpty() ? "" : min.equals("1ns") ? "more than 0s" : "at least " + min;
+        return min.equals("1ns") ? "more than 0s" : "at least " + min;
     }
 
     /**

@@ -88,14 +88,13 @@ public final class Scope {
 
         String description() {
             OptionalInt size = count.orElseThrow();
-            return size.isEmpty()
-                    ? "'" + name + "' is a single node."
-                    : "group " + name + " has " + name
-                            + (size.getAsInt() == 1 ? "1 only" : "1.." + name + size.getAsInt())
-                            + without.stream()
-                                    .map(left -> ", without " + name + left)
-                                    .collect(Collectors.joining())
-                            + ".";
+            if (size.isEmpty()) {
+                return "'" + name + "' is a single node.";
+            }
+            return "group " + name + " has " + name
+                    + (size.getAsInt() == 1 ? "1 only" : "1.." + name + size.getAsInt())
+                    + without.stream().map(left -> ", without " + name + left).collect(Collectors.joining())
+                    + ".";
         }
     }
 

@@ -134,9 +134,10 @@ public record Results(ImmutableMap<Key, Object> values) {
 
     /** The value at a place, for a report. */
     public Value shown(Key key) {
-        return get(key) instanceof BigDecimal number
-                ? Value.of(number.doubleValue(), number.doubleValue() % 1 == 0 ? 0 : DECIMALS)
-                : Value.of(get(key));
+        if (get(key) instanceof BigDecimal number) {
+            return Value.of(number.doubleValue(), number.doubleValue() % 1 == 0 ? 0 : DECIMALS);
+        }
+        return Value.of(get(key));
     }
 
     /**
@@ -148,7 +149,10 @@ public record Results(ImmutableMap<Key, Object> values) {
             return Value.NONE;
         }
         boolean isVacuous = get(new Key(CHECKS, check.name(), "vacuous")).equals(true);
-        return Value.of(isVacuous ? "vacuous" : holds ? "passed" : "failed");
+        if (isVacuous) {
+            return Value.of("vacuous");
+        }
+        return Value.of(holds ? "passed" : "failed");
     }
 
     /** The values of these results that a later run lacks, or has otherwise. */
@@ -193,6 +197,9 @@ public record Results(ImmutableMap<Key, Object> values) {
     }
 
     private static boolean isEqual(Object a, Object b) {
-        return a instanceof BigDecimal x && b instanceof BigDecimal y ? x.compareTo(y) == 0 : a.equals(b);
+        if (a instanceof BigDecimal x && b instanceof BigDecimal y) {
+            return x.compareTo(y) == 0;
+        }
+        return a.equals(b);
     }
 }

@@ -28,7 +28,7 @@ public final class ValueList {
         String begun = "";
         for (String part : Splitter.on(',').split(text)) {
             String candidate = begun + part;
-            Optional<Tree> value = read(candidate).filter(any -> isBalanced(candidate));
+            Optional<Tree> value = isBalanced(candidate) ? read(candidate) : Optional.empty();
             value.map(FlowText::of).ifPresent(values::add);
             begun = value.isPresent() ? "" : candidate + ",";
         }

@@ -50,9 +50,10 @@ public final class Endpoint {
      * servers' output.
      */
     public static Address destination(Address address) {
-        return isEveryInterface(address)
-                ? Address.of(address.host().contains(":") ? "::1" : LOOPBACK, address.port())
-                : address;
+        if (!isEveryInterface(address)) {
+            return address;
+        }
+        return Address.of(address.host().contains(":") ? "::1" : LOOPBACK, address.port());
     }
 
     /** An address with the first IP address of its host, or as it is given if the host is unknown. */

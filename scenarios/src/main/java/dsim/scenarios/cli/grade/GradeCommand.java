@@ -157,8 +157,8 @@ public final class GradeCommand implements Callable<Integer> {
                 progress.clear();
                 console.report(remark + "; Ctrl-C prints the finished rows");
             });
-            Optional<Mark> ofSolution = solution.flatMap(teachers -> grading.markReference(teachers, wanted))
-                    .filter(mark -> !interruption.isWanted());
+            Optional<Mark> marked = solution.flatMap(teachers -> grading.markReference(teachers, wanted));
+            Optional<Mark> ofSolution = interruption.isWanted() ? Optional.empty() : marked;
             ImmutableSet<Variation> fair =
                     ofSolution.map(GradeCommand::variationsOf).orElse(wanted);
             List<Mark> marks = forEach(

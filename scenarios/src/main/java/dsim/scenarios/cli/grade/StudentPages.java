@@ -69,7 +69,7 @@ final class StudentPages {
         ImmutableMap.Builder<Path, String> files = ImmutableMap.builder();
         List<Section> sections = new ArrayList<>();
         Optional<ScenarioDraft> draft = Optional.empty();
-        Optional<Mark.Varied> worse = mark.varied().filter(any -> mark.finding().kind() == Mark.Kind.VARIED);
+        Optional<Mark.Varied> worse = mark.finding().kind() == Mark.Kind.VARIED ? mark.varied() : Optional.empty();
         Mark.Finding finding = worse.map(Mark.Varied::finding).orElseGet(mark::finding);
         if (!finding.observed().isEmpty() && mark.submission().lack().isEmpty()) {
             try {

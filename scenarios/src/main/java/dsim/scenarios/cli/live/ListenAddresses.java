@@ -62,9 +62,7 @@ record ListenAddresses<C extends Record>(
     Address first(String option, String listen) {
         Address given = Endpoint.toListen(option, listen);
         boolean isOpen = listen.indexOf(':') < 0 || mode.isAnnouncingAddress() && Endpoint.isEveryInterface(given);
-        Address first = isOpen
-                ? Address.of(needsSeveralInterfaces() ? EVERY_INTERFACE : hostTowardsEndpoints(), given.port())
-                : Endpoint.withIp(given);
+        Address first = isOpen ? Address.of(defaultHost(), given.port()) : Endpoint.withIp(given);
         if (first.host().indexOf(':') >= 0) {
             objectToIpv6(first);
         }
@@ -72,6 +70,10 @@ record ListenAddresses<C extends Record>(
             requireOneInterface(first);
         }
         return first;
+    }
+
+    private String defaultHost() {
+        return needsSeveralInterfaces() ? EVERY_INTERFACE : hostTowardsEndpoints();
     }
 
     private void objectToIpv6(Address address) {

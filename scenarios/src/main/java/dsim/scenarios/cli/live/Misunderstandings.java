@@ -242,13 +242,25 @@ final class Misunderstandings implements TraceSink {
     Optional<String> causeOfFailure(boolean hasGivenUp) {
         return NetworkAdvice.onFirewall(host.contacts())
                 .or(() -> causeInConversations(hasGivenUp))
-                .or(() -> network.of(host.contacts()).filter(any -> understood.isEmpty()))
-                .or(() -> Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp")
-                        .filter(any -> alternatives.couldUseTcp() && understood.isEmpty()))
-                .or(() -> alternatives
-                        .dialects()
-                        .filter(any -> wereDatagramsUnanswered())
-                        .map(option -> "If the server is running, and no firewall drops UDP, try another " + option));
+                .or(() -> understood.isEmpty() ? causeOfSilence() : Optional.empty())
+                .or(this::adviceOnDialects);
+    }
+
+    private Optional<String> causeOfSilence() {
+        Optional<String> ofNetwork = network.of(host.contacts());
+        if (ofNetwork.isEmpty() && alternatives.couldUseTcp()) {
+            return Optional.of("This command uses UDP. If the server uses TCP, add --transport tcp");
+        }
+        return ofNetwork;
+    }
+
+    private Optional<String> adviceOnDialects() {
+        if (!wereDatagramsUnanswered()) {
+            return Optional.empty();
+        }
+        return alternatives
+                .dialects()
+                .map(option -> "If the server is running, and no firewall drops UDP, try another " + option);
     }
 
     private Optional<String> causeInConversations(boolean hasGivenUp) {
@@ -285,10 +297,11 @@ final class Misunderstandings implements TraceSink {
     }
 
     private String sentences(Conversation conversation, boolean withCause) {
-        String request = requests.in(conversation)
-                .filter(any -> !isUnderstood(conversation))
-                .map(text -> ". dsim had sent '" + text + "'")
-                .orElse("");
+        String request = isUnderstood(conversation)
+                ? ""
+                : requests.in(conversation)
+                        .map(text -> ". dsim had sent '" + text + "'")
+                        .orElse("");
         return conversation.peer() + " " + behaviour(conversation) + request
                 + (withCause ? ". " + cause(conversation) : "");
     }

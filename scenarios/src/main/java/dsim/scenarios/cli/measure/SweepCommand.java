@@ -323,7 +323,7 @@ public final class SweepCommand implements Callable<Integer> {
                     .orElse(document);
             progress.close();
             print(document, result, path);
-            Optional<String> unknown = result.unknownPart().filter(any -> result.isComplete());
+            Optional<String> unknown = result.isComplete() ? result.unknownPart() : Optional.empty();
             if (unknown.isPresent()) { // after the report, so that a slip does not cost the other results
                 console.report("measure: " + unknown.get());
                 return document.status() == Status.FAIL ? ExitCode.of(Status.FAIL) : ExitCode.USAGE;

@@ -100,7 +100,8 @@ public final class ProgramChecks {
         Parameter<Optional<LinePattern>> key = isForbidden ? NEVER : PRINTS;
         LinePattern pattern = values.get(key).orElseThrow();
         WatchFormat.warnIfLiteral(pattern, mapping.valuePlace(key.name()), scope);
-        Prints.Who who = isForbidden ? Prints.Who.NONE : isOfEach ? Prints.Who.EACH : Prints.Who.ANY;
+        Prints.Who printers = isOfEach ? Prints.Who.EACH : Prints.Who.ANY;
+        Prints.Who who = isForbidden ? Prints.Who.NONE : printers;
         return Optional.of(new Check<>(
                 ProgramAlgorithm.ALGORITHM,
                 new Prints(pattern, who, nodes, values.get(TIMES).orElse(1), Trigger.CALM).definition()));

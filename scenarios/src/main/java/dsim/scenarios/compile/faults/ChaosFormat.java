@@ -108,13 +108,7 @@ public final class ChaosFormat extends ValueType<Chaos> {
                 ? values.get(FROM_IN_STORM)
                         .orElseGet(() -> adapts ? defaults.start(values.get(TO), scope.end()) : Duration.ZERO)
                 : values.get(FROM);
-        Optional<Duration> to = values.get(TO)
-                .or(() -> isStorm
-                        ? Optional.of(
-                                values.get(FROM_IN_STORM).isPresent()
-                                        ? defaults.end(from, scope.end())
-                                        : defaults.endAfterStart(from, scope.end()))
-                        : scope.end().map(end -> end.dividedBy(2)));
+        Optional<Duration> to = values.get(TO).or(() -> defaultEnd(values, from, isStorm, scope));
         ImmutableList<Address> all = scope.nodes(Scope.ALL).orElse(ImmutableList.of());
         ImmutableSet<Chaos.Kind> kinds = ImmutableSet.copyOf(
                 isStorm ? values.get(KINDS_IN_STORM).orElse(ImmutableList.of()) : values.get(KINDS));
@@ -146,6 +140,16 @@ public final class ChaosFormat extends ValueType<Chaos> {
                 isStorm,
                 values.get(EDITION),
                 keepsToAssumptions,
-                defaults.delayMax().filter(any -> keepsToAssumptions)));
+                keepsToAssumptions ? defaults.delayMax() : Optional.empty()));
+    }
+
+    private Optional<Duration> defaultEnd(Values values, Duration from, boolean isStorm, Scope scope) {
+        if (!isStorm) {
+            return scope.end().map(end -> end.dividedBy(2));
+        }
+        return Optional.of(
+                values.get(FROM_IN_STORM).isPresent()
+                        ? defaults.end(from, scope.end())
+                        : defaults.endAfterStart(from, scope.end()));
     }
 }

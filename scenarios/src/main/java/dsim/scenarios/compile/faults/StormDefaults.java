@@ -41,9 +41,8 @@ public record StormDefaults(ImmutableList<Group> groups, ImmutableList<Expectati
      * kinds.
      */
     public ImmutableSet<Chaos.Kind> kinds(int nodes) {
-        return Stream.concat(
-                        Chaos.DEFAULT_KINDS.stream(),
-                        Stream.of(Chaos.Kind.REORDER).filter(any -> !asksForFifo))
+        Stream<Chaos.Kind> reordering = asksForFifo ? Stream.empty() : Stream.of(Chaos.Kind.REORDER);
+        return Stream.concat(Chaos.DEFAULT_KINDS.stream(), reordering)
                 .filter(kind -> kind != Chaos.Kind.CLOCK && (nodes > 1 || actsOnNodes(kind)))
                 .collect(ImmutableSet.toImmutableSet());
     }

@@ -71,12 +71,12 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
             }
         }
         boolean isAll = table.separator() == Separator.NONE && values.size() == rows && !areRoundTrips;
-        return new LatencyTable(
-                ImmutableList.copyOf(values),
-                isAll
-                        ? Optional.empty()
-                        : Optional.of(table.summary(List.of(column), values.size())
-                                + (areRoundTrips ? "; round trips, " + HALVED : "")));
+        if (isAll) {
+            return new LatencyTable(ImmutableList.copyOf(values), Optional.empty());
+        }
+        String summary =
+                table.summary(List.of(column), values.size()) + (areRoundTrips ? "; round trips, " + HALVED : "");
+        return new LatencyTable(ImmutableList.copyOf(values), Optional.of(summary));
     }
 
     private static int column(DelimitedTable table) {
@@ -94,12 +94,11 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                     .filter(column -> !times.contains(column) && !ascends(table, column))
                     .forEach(times::add);
         }
-        return table.separator() == Separator.NONE
-                ? 0
-                : table.only(
-                        times.isEmpty() ? numbers : times,
-                        "the latencies",
-                        "choose with 'column: NAME' or 'column: N'");
+        if (table.separator() == Separator.NONE) {
+            return 0;
+        }
+        return table.only(
+                times.isEmpty() ? numbers : times, "the latencies", "choose with 'column: NAME' or 'column: N'");
     }
 
     private static boolean ascends(DelimitedTable table, int column) {
@@ -121,9 +120,9 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
     /** The unit of a cell as scenarios spell it. */
     private static String unit(String cell) {
         String unit = Cells.unit(cell);
-        return TimeUnits.ofColumn(unit)
-                .filter(any -> unit.chars().allMatch(Character::isLetter))
-                .orElse(unit);
+        return unit.chars().allMatch(Character::isLetter)
+                ? TimeUnits.ofColumn(unit).orElse(unit)
+                : unit;
     }
 
     /** Programs write more decimals than a nanosecond has; they are rounded. */

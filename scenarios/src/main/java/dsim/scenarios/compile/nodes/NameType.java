@@ -106,20 +106,23 @@ public final class NameType<E> extends ValueType<E> {
     }
 
     private String hint(String name, Scope scope) {
-        boolean hasPrograms = scope.algorithms().stream().anyMatch(ProgramFormat::isProgram);
         return all().stream()
                 .filter(algorithm ->
                         Scope.find(declared.apply(algorithm), nameOf, name).isPresent())
                 .findFirst()
-                .map(algorithm -> ProgramFormat.isProgram(algorithm)
-                        ? "It belongs to programs, and no group has 'python' or 'java'."
-                        : "It belongs to " + algorithm.name() + ", which is not part of this scenario."
-                                + LabRules.advice(algorithm.name(), name)
-                                        .filter(any -> hasPrograms)
-                                        .map(advice -> " " + advice)
-                                        .orElse(""))
+                .map(algorithm -> foreignOwner(algorithm, name, scope))
                 .orElseGet(() -> Suggestions.hint(
                         name, known(name, scope).stream().map(nameOf).distinct().toList()));
+    }
+
+    private static String foreignOwner(Algorithm<?, ?, ?> algorithm, String name, Scope scope) {
+        if (ProgramFormat.isProgram(algorithm)) {
+            return "It belongs to programs, and no group has 'python' or 'java'.";
+        }
+        boolean hasPrograms = scope.algorithms().stream().anyMatch(ProgramFormat::isProgram);
+        Optional<String> advice = hasPrograms ? LabRules.advice(algorithm.name(), name) : Optional.empty();
+        return "It belongs to " + algorithm.name() + ", which is not part of this scenario."
+                + advice.map(text -> " " + text).orElse("");
     }
 
     @Override

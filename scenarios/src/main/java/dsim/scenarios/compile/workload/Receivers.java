@@ -37,9 +37,10 @@ record Receivers(int count, ImmutableList<Address> nodes) {
     static final ValueType<Receivers> TYPE = new ValueType<>(TargetType.NODES.name()) {
         @Override
         public Optional<Receivers> read(Tree tree, Scope scope) {
-            return tree instanceof Tree.Mapping mapping
-                    ? (mapping.value(ONE_OF.name()).isPresent() ? ONE : SOME).read(tree, scope)
-                    : TargetType.NODES.read(tree, scope).map(all -> new Receivers(all.size(), all));
+            if (tree instanceof Tree.Mapping mapping) {
+                return (mapping.value(ONE_OF.name()).isPresent() ? ONE : SOME).read(tree, scope);
+            }
+            return TargetType.NODES.read(tree, scope).map(all -> new Receivers(all.size(), all));
         }
 
         @Override

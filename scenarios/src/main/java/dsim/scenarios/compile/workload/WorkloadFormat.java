@@ -149,17 +149,18 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
         String name = values.get(DO);
         Optional<? extends ActionDefinition<?, ?>> action =
                 Scope.find(algorithm.actions(), ActionDefinition::name, name);
-        return action.isPresent()
-                ? plan(action.get(), values, delay, mapping, scope)
-                : scope.refuse(
-                        mapping.valuePlace(DO.name()),
-                        (ProgramFormat.isProgram(algorithm) ? "a program" : algorithm.name()) + " has no action '"
-                                + name + "'. "
-                                + Suggestions.hint(
-                                        name,
-                                        algorithm.actions().stream()
-                                                .map(ActionDefinition::name)
-                                                .toList()));
+        if (action.isPresent()) {
+            return plan(action.get(), values, delay, mapping, scope);
+        }
+        return scope.refuse(
+                mapping.valuePlace(DO.name()),
+                (ProgramFormat.isProgram(algorithm) ? "a program" : algorithm.name()) + " has no action '"
+                        + name + "'. "
+                        + Suggestions.hint(
+                                name,
+                                algorithm.actions().stream()
+                                        .map(ActionDefinition::name)
+                                        .toList()));
     }
 
     private static Optional<PlannedAction> plan(
@@ -176,21 +177,22 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
         }
         mapping.sort(all.names());
         Duration at = common.get(AT).plus(delay);
-        return REPETITION
-                .read(others, scope)
-                .flatMap(repetition -> until(at, delay, repetition, mapping, scope)
-                        .filter(until -> arguments.size() == own.size())
-                        .flatMap(until -> validated(
-                                new RequestGenerator<>(
-                                        action,
-                                        ImmutableMap.copyOf(arguments),
-                                        repetition.get(EVERY),
-                                        until,
-                                        common.get(NODE).count()),
-                                at,
-                                common,
-                                mapping,
-                                scope)));
+        Optional<Values> repetition = REPETITION.read(others, scope);
+        Optional<Duration> until = repetition.flatMap(given -> until(at, delay, given, mapping, scope));
+        if (repetition.isEmpty() || until.isEmpty() || arguments.size() != own.size()) {
+            return Optional.empty();
+        }
+        return validated(
+                new RequestGenerator<>(
+                        action,
+                        ImmutableMap.copyOf(arguments),
+                        repetition.get().get(EVERY),
+                        until.get(),
+                        common.get(NODE).count()),
+                at,
+                common,
+                mapping,
+                scope);
     }
 
     /** The latest time of a request. */

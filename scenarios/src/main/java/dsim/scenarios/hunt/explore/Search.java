@@ -188,9 +188,11 @@ public final class Search {
 
     /** The result of a run; empty if the search is stopped. */
     private Optional<RunResult> evaluate(Branch branch, TraceSink... sinks) {
-        return stops()
-                ? Optional.empty()
-                : Optional.of(ScenarioRun.evaluate(branch.scenario(), sinks)).filter(result -> !isStopped);
+        if (stops()) {
+            return Optional.empty();
+        }
+        RunResult result = ScenarioRun.evaluate(branch.scenario(), sinks);
+        return isStopped ? Optional.empty() : Optional.of(result);
     }
 
     private boolean stops() {

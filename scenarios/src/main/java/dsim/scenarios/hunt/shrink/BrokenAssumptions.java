@@ -105,9 +105,11 @@ public final class BrokenAssumptions {
     }
 
     private <C extends Record> Optional<String> lostQuorum(Algorithm<C, ?, ?> algorithm) {
+        if (faults.isEmpty() || !awaitsProgress()) {
+            return Optional.empty();
+        }
         return algorithm
                 .quorum()
-                .filter(any -> awaitsProgress() && !faults.isEmpty())
                 .filter(quorum -> connectedAtFailure().stream()
                         .noneMatch(side -> quorum.isMetBy().test(scenario.deployment(algorithm), side)))
                 .map(Quorum::clause);

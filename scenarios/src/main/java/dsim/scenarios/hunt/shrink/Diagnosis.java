@@ -55,11 +55,12 @@ public record Diagnosis(Chaos chaos, ScenarioShrinker.Failing smallest) {
                 words.add(FaultKind.RESTART.words().need());
             }
         }
-        return words.isEmpty() || !smallest.result().scenario().hasPrograms()
-                ? ""
-                : "This failure needs "
-                        + WordList.of(words.stream().distinct().toList())
-                        + (needed().count() > CLAUSES_MAX ? ". Some may only set the timing." : ".");
+        if (words.isEmpty() || !smallest.result().scenario().hasPrograms()) {
+            return "";
+        }
+        return "This failure needs "
+                + WordList.of(words.stream().distinct().toList())
+                + (needed().count() > CLAUSES_MAX ? ". Some may only set the timing." : ".");
     }
 
     private boolean endsBeforeFailure(FaultReport.Line fault) {

@@ -51,7 +51,7 @@ final class Survivors {
 
     /** The check of an expectation that fails if something does not happen. */
     static Optional<Check<?>> awaited(ExpectationSpec claim) {
-        return claim.judgedCheck().filter(any -> !claim.isOfSafety());
+        return claim.isOfSafety() ? Optional.empty() : claim.judgedCheck();
     }
 
     private static boolean judges(Check<?> check, Group group) {

@@ -194,12 +194,12 @@ public final class Variations {
         Map<String, Tree> values = new LinkedHashMap<>();
         ListMultimap<String, String> groups = ArrayListMultimap.create();
         for (Setting setting : settings(failing.result().scenario())) {
-            setting.in(failing.draft())
-                    .filter(any -> isChosen.test(setting.variation))
-                    .ifPresent(value -> {
-                        values.put(FlowText.of(value), value);
-                        groups.put(FlowText.of(value), setting.group);
-                    });
+            Optional<Tree> value = setting.in(failing.draft());
+            if (value.isPresent() && isChosen.test(setting.variation)) {
+                String text = FlowText.of(value.get());
+                values.put(text, value.get());
+                groups.put(text, setting.group);
+            }
         }
         return values.entrySet().stream()
                 .flatMap(value -> explained(groups.get(value.getKey()), value.getValue()).stream())

@@ -125,7 +125,9 @@ public final class UntestedChecks {
                 lacksEvidence |= verdict.isVacuous();
             }
         }
-        return result.withVerdicts(
-                hasFailed ? Status.FAIL : lacksEvidence ? Status.VACUOUS : Status.PASS, verdicts.build());
+        if (hasFailed) {
+            return result.withVerdicts(Status.FAIL, verdicts.build());
+        }
+        return result.withVerdicts(lacksEvidence ? Status.VACUOUS : Status.PASS, verdicts.build());
     }
 }

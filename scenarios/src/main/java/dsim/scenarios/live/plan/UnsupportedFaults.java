@@ -62,8 +62,9 @@ public final class UnsupportedFaults {
 
     private static Optional<String> obstacle(FaultKind kind, Scenario scenario) {
         if (kind.scope() == FaultKind.Scope.NODES) {
-            return Optional.of("can crash, restart and pause nodes, but cannot inject '" + kind + "'")
-                    .filter(any -> !EFFECTS.contains(kind.effect()));
+            return EFFECTS.contains(kind.effect())
+                    ? Optional.empty()
+                    : Optional.of("can crash, restart and pause nodes, but cannot inject '" + kind + "'");
         }
         return scenario.groups().stream()
                 .filter(LivePlan::usesTcp)

@@ -81,13 +81,14 @@ public record Recording(
     }
 
     private static Optional<Placement> placement(Map<?, ?> header) throws BrokenRecordException {
-        return header.containsKey(ONLY)
-                ? Optional.of(new Placement(
-                        ImmutableSet.copyOf(ScenarioChanges.items(header, ONLY, String.class)),
-                        ImmutableMap.of(),
-                        Objects.equals(header.get(OTHER_PROCESSES), true),
-                        header.containsKey(PROCESS_BASE) ? JsonReader.number(header, PROCESS_BASE, Long.MAX_VALUE) : 0))
-                : Optional.empty();
+        if (!header.containsKey(ONLY)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Placement(
+                ImmutableSet.copyOf(ScenarioChanges.items(header, ONLY, String.class)),
+                ImmutableMap.of(),
+                Objects.equals(header.get(OTHER_PROCESSES), true),
+                header.containsKey(PROCESS_BASE) ? JsonReader.number(header, PROCESS_BASE, Long.MAX_VALUE) : 0));
     }
 
     static Recording parse(Map<?, ?> object, Build reader) throws BrokenRecordException {

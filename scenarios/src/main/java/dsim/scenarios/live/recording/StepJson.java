@@ -90,7 +90,20 @@ final class StepJson {
         if (type == ByteString.class) {
             return "hex";
         }
-        return type == Address.class ? "peer" : component.getName().equals("reason") ? "why" : component.getName();
+        if (type == Address.class) {
+            return "peer";
+        }
+        return component.getName().equals("reason") ? "why" : component.getName();
+    }
+
+    private static Object json(Object value) {
+        if (value instanceof ByteString bytes) {
+            return bytes.toHex();
+        }
+        if (value instanceof Enum<?> reason) {
+            return reason.name();
+        }
+        return value instanceof Number ? value : value.toString();
     }
 
     static ImmutableMap<String, Object> of(Step step, Optional<DisconnectCause> cause) {
@@ -99,14 +112,7 @@ final class StepJson {
         object.put(INPUT, name(step.input().getClass()));
         try {
             for (RecordComponent component : step.input().getClass().getRecordComponents()) {
-                Object value = component.getAccessor().invoke(step.input());
-                object.put(
-                        name(component),
-                        value instanceof ByteString bytes
-                                ? bytes.toHex()
-                                : value instanceof Enum<?> reason
-                                        ? reason.name()
-                                        : value instanceof Number ? value : value.toString());
+                object.put(name(component), json(component.getAccessor().invoke(step.input())));
             }
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);

@@ -91,10 +91,10 @@ public final class LiveRunReport {
      * later.
      */
     public Optional<String> failure() {
-        return observer.failure()
-                .or(result::isolation)
-                .filter(any -> !isTruncated)
-                .map(findings::explained);
+        if (isTruncated) {
+            return Optional.empty();
+        }
+        return observer.failure().or(result::isolation).map(findings::explained);
     }
 
     /**

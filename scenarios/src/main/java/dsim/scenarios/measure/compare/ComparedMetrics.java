@@ -108,12 +108,13 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
     }
 
     private static Value number(OptionalDouble value, Measured metric) {
-        return value.isPresent()
-                ? new Value.Quantity(
-                        value.getAsDouble(),
-                        value.getAsDouble() % 1 == 0 ? 0 : 3,
-                        metric.unit().symbol())
-                : Value.NONE;
+        if (value.isEmpty()) {
+            return Value.NONE;
+        }
+        return new Value.Quantity(
+                value.getAsDouble(),
+                value.getAsDouble() % 1 == 0 ? 0 : 3,
+                metric.unit().symbol());
     }
 
     /**

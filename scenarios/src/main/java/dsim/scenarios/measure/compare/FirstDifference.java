@@ -49,11 +49,12 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
             return when + ": in " + nameOfA + ", " + next(inA) + "; in " + nameOfB + ", " + next(inB) + ".";
         }
         long delay = inB.get(at).timeNanos() - inA.get(at).timeNanos();
-        return delay == 0
-                ? when + ", when " + words(inA.get(at)) + "."
-                : when + ", when " + words(inA.get(at)) + " in " + (delay > 0 ? nameOfA : nameOfB) + ". In "
-                        + (delay > 0 ? nameOfB : nameOfA) + ", that happened " + Numbers.seconds(Math.abs(delay) / 1e9)
-                        + " later.";
+        if (delay == 0) {
+            return when + ", when " + words(inA.get(at)) + ".";
+        }
+        return when + ", when " + words(inA.get(at)) + " in " + (delay > 0 ? nameOfA : nameOfB) + ". In "
+                + (delay > 0 ? nameOfB : nameOfA) + ", that happened " + Numbers.seconds(Math.abs(delay) / 1e9)
+                + " later.";
     }
 
     private String next(List<TraceEvent> events) {

@@ -105,9 +105,8 @@ record CountedRun(RunResult asWritten, ElectionCount count, Optional<String> abo
 
     private static boolean causes(FaultReport.Line line, ElectionCounter.Return restart) {
         FaultKind kind = line.entry().fault().kind();
-        Optional<Duration> delay = kind.undoes(FaultKind.CRASH)
-                ? Optional.of(Duration.ZERO)
-                : line.entry().lasting().filter(any -> kind.takesDown());
+        Optional<Duration> downtime = kind.takesDown() ? line.entry().lasting() : Optional.empty();
+        Optional<Duration> delay = kind.undoes(FaultKind.CRASH) ? Optional.of(Duration.ZERO) : downtime;
         return line.nodes().contains(restart.leader())
                 && delay.equals(
                         Optional.of(restart.at().minusNanos(line.armedAtNanos().orElseThrow())));

@@ -63,8 +63,10 @@ record Electors(ImmutableList<Group> groups) {
         boolean lacksProbes = groups.stream()
                 .allMatch(group -> group.program().config() instanceof Probing config
                         && config.probeEvery().isEmpty());
-        return Optional.of("No node notices the leader's crash, because no node probes the leader. " + Probing.ADVICE)
-                .filter(any -> lacksProbes);
+        return lacksProbes
+                ? Optional.of(
+                        "No node notices the leader's crash, because no node probes the leader. " + Probing.ADVICE)
+                : Optional.empty();
     }
 
     /** How long an election must be quiet to be over. Programs get longer, because dsim cannot see their timeouts. */

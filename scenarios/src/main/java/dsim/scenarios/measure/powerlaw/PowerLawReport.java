@@ -144,9 +144,12 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
     }
 
     private static String ratio(LikelihoodRatio ratio) {
-        String which = ratio.favoursPowerLaw()
-                ? "the power law is likelier"
-                : ratio.favoursAlternative() ? "the alternative is likelier" : "neither is significantly likelier";
+        String which = "neither is significantly likelier";
+        if (ratio.favoursPowerLaw()) {
+            which = "the power law is likelier";
+        } else if (ratio.favoursAlternative()) {
+            which = "the alternative is likelier";
+        }
         return "z = " + Numbers.fixed(ratio.z(), 2) + ", "
                 + (ratio.p() < 0.001 ? "p < 0.001" : "p = " + Numbers.fixed(ratio.p(), 3)) + ": " + which;
     }

@@ -52,14 +52,13 @@ final class SweepAlpha {
         }
         boolean hasFewPeers = values(points, "overlay.edges.peers").anyMatch(peers -> peers < PowerLawStudy.TAIL_MIN);
         boolean isOnlyOne = exponents.size() == 1;
+        String unreliable = (isOnlyOne ? ", and is" : ". Each α is") + " unreliable with fewer than "
+                + PowerLawStudy.TAIL_MIN + " peers";
         return exponents.stream()
                         .map(metric ->
                                 (isOnlyOne ? "This α" : "The α in " + metric) + " comes from " + fitOf(metric, points))
                         .collect(Collectors.joining(". "))
-                + (hasFewPeers
-                        ? (isOnlyOne ? ", and is" : ". Each α is") + " unreliable with fewer than "
-                                + PowerLawStudy.TAIL_MIN + " peers"
-                        : "")
+                + (hasFewPeers ? unreliable : "")
                 + ". A sweep shows the mean α. For the median and a test for a power law, give the scenario to 'dsim measure alpha'.";
     }
 

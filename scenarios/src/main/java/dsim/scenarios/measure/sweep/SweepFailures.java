@@ -44,10 +44,11 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                 .filter(run -> run.summary().outcome() != Status.PASS)
                 .toList();
         boolean isShown = outcome != Status.PASS;
+        String title = isShown ? "Runs that did not pass" : "";
         List<Section> sections = new ArrayList<>(
                 isShown && failures.size() > LISTED_MAX
                         ? List.of(each(failures, ""), grouped(failures))
-                        : List.of(each(failures, isShown ? "Runs that did not pass" : "")));
+                        : List.of(each(failures, title)));
         warnings(runs).ifPresent(sections::add);
         worstPlan(runs)
                 .ifPresent(run -> sections.add(PlannedFaultsOnly.field(
@@ -188,10 +189,11 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         long failed = lacking.stream()
                 .filter(run -> run.summary().outcome() == Status.FAIL)
                 .count();
-        return failed == 0
-                ? ""
-                : " Another check fails in " + Numbers.grouped(failed) + " of these runs, which therefore "
-                        + (failed == 1 ? "counts" : "count") + " as failed, not as vacuous.";
+        if (failed == 0) {
+            return "";
+        }
+        return " Another check fails in " + Numbers.grouped(failed) + " of these runs, which therefore "
+                + (failed == 1 ? "counts" : "count") + " as failed, not as vacuous.";
     }
 
     private Table each(List<Run> failures, String title) {

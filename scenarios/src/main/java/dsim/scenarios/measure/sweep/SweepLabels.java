@@ -52,9 +52,10 @@ final class SweepLabels {
     }
 
     private static String phrase(String label, String value) {
-        return label.startsWith(NODES)
-                ? value + (value.equals("1") ? " node" : " nodes") + label.substring(NODES.length())
-                : label + " " + value;
+        if (!label.startsWith(NODES)) {
+            return label + " " + value;
+        }
+        return value + (value.equals("1") ? " node" : " nodes") + label.substring(NODES.length());
     }
 
     /** Such as "number of nodes = 4, network loss = 1%". */

@@ -66,12 +66,14 @@ public record SweepPoint(
      * The seconds that a message which is lost by chance may add to a metric, or to a part such as its {@code .max}.
      */
     private double timeout(String metric) {
+        if (!losesByChance()) {
+            return 0;
+        }
         String whole = metric.replaceFirst("\\.(min|mean|max|longest)$", "");
         return scenario.groups().stream()
                 .flatMap(group ->
                         group.algorithm().timeout(whole, group.program().config()).stream())
                 .max(Comparator.naturalOrder())
-                .filter(any -> losesByChance())
                 .map(timeout -> timeout.toNanos() / 1e9)
                 .orElse(0.0);
     }

@@ -56,14 +56,13 @@ public final class DeathChecks {
     }
 
     private static String summary(ProgramDeaths deaths) {
+        if (deaths.crashes().isEmpty()) {
+            return "no peer crashed";
+        }
         int unwatched = deaths.unreported().size();
-        return deaths.crashes().isEmpty()
-                ? "no peer crashed"
-                : "the programs reported " + reported(deaths) + " of "
-                        + Numbers.counted(deaths.crashes().size(), "crashed peer")
-                        + (unwatched == 0
-                                ? ""
-                                : "; " + unwatched + " had no live neighbour that could report the crash");
+        return "the programs reported " + reported(deaths) + " of "
+                + Numbers.counted(deaths.crashes().size(), "crashed peer")
+                + (unwatched == 0 ? "" : "; " + unwatched + " had no live neighbour that could report the crash");
     }
 
     static Condition noFalseDeaths(ProgramDeaths deaths) {

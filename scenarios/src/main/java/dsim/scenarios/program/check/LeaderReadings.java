@@ -293,16 +293,18 @@ final class LeaderReadings implements RoleTracker, StateSink {
 
     /** Says why the ids may not be the numbers: there is a conflict, or the nodes agree only if the ids are others. */
     Optional<String> doubtAboutNumbers() {
-        return conflict.or(() -> lastingConflict)
-                .map(Conflict::text)
-                .or(() -> byClaims.sharedName(/* silentMax= */ 0)
-                        .filter(name -> byClaims.isAgreed())
-                        .flatMap(name -> byNumbers
-                                .objection()
-                                .map(objection -> mayBe(
-                                        objection.node(),
-                                        name,
-                                        byClaims.claimants().get(0)))));
+        return conflict.or(() -> lastingConflict).map(Conflict::text).or(this::doubtAboutSharedName);
+    }
+
+    private Optional<String> doubtAboutSharedName() {
+        Optional<String> name = byClaims.sharedName(/* silentMax= */ 0);
+        if (name.isEmpty() || !byClaims.isAgreed()) {
+            return Optional.empty();
+        }
+        return byNumbers
+                .objection()
+                .map(objection ->
+                        mayBe(objection.node(), name.get(), byClaims.claimants().get(0)));
     }
 
     /**

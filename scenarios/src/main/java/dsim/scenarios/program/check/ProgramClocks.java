@@ -164,6 +164,6 @@ final class ProgramClocks implements TraceSink {
                                 cases,
                                 node.host() + " has printed no time",
                                 "Make sure that it prints a line that the rule with 'clock' matches")));
-        return gap.filter(any -> finding.facts().isEmpty()).orElse(finding);
+        return finding.facts().isEmpty() ? gap.orElse(finding) : finding;
     }
 }

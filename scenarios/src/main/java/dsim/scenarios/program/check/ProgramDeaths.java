@@ -121,7 +121,9 @@ final class ProgramDeaths implements StateSink {
             linked.add(node);
             linked.add(link.node());
             givenUpBy.remove(link.node(), node);
-            lastCrashOf(link.node()).filter(any -> running.contains(node)).ifPresent(crash -> crash.watchers.add(node));
+            if (running.contains(node)) {
+                lastCrashOf(link.node()).ifPresent(crash -> crash.watchers.add(node));
+            }
         } else if (event.subject() instanceof ProgramObservation.Unlinked link
                 && !link.node().equals(node)
                 && givenUpBy.put(link.node(), node)) {
@@ -190,6 +192,9 @@ final class ProgramDeaths implements StateSink {
      * The number of peers that have had a neighbour. Without a rule for {@code link}, all peers count as neighbours.
      */
     int linkedPeers() {
-        return hasLinkRule ? linked.size() : reporters.size() > 1 ? reporters.size() : 0;
+        if (hasLinkRule) {
+            return linked.size();
+        }
+        return reporters.size() > 1 ? reporters.size() : 0;
     }
 }

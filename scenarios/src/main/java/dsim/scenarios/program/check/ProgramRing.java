@@ -171,9 +171,10 @@ final class ProgramRing implements TraceSink {
     private Optional<BigInteger> number(String text) {
         Matcher number = NUMBER.matcher(text.strip());
         boolean isHex = number.matches() && (number.group(1) != null || radix == 16);
-        return isHex || text.strip().matches("-?[0-9]+")
-                ? Optional.of(new BigInteger(number.group(2), isHex ? 16 : 10))
-                : Optional.empty();
+        if (!isHex && !text.strip().matches("-?[0-9]+")) {
+            return Optional.empty();
+        }
+        return Optional.of(new BigInteger(number.group(2), isHex ? 16 : 10));
     }
 
     private String shown(BigInteger id) {
@@ -184,10 +185,10 @@ final class ProgramRing implements TraceSink {
         KnowsSuccessor statement = (KnowsSuccessor) event.subject();
         boolean isOwn = statement.key().isEmpty();
         Optional<BigInteger> named = number(statement.successor());
-        Optional<BigInteger> right = number(isOwn ? ids.getOrDefault(event.node(), "") : statement.key())
-                .filter(any -> named.isPresent() && !ring.isEmpty())
-                .map(key -> Objects.requireNonNullElse(
-                        isOwn ? ring.higherKey(key) : ring.ceilingKey(key), ring.firstKey()));
+        Optional<BigInteger> asked = number(isOwn ? ids.getOrDefault(event.node(), "") : statement.key());
+        Optional<BigInteger> judged = named.isPresent() && !ring.isEmpty() ? asked : Optional.empty();
+        Optional<BigInteger> right = judged.map(
+                key -> Objects.requireNonNullElse(isOwn ? ring.higherKey(key) : ring.ceilingKey(key), ring.firstKey()));
         Subject subject = new Subject(event.node(), statement.key());
         if (right.isPresent() && right.equals(named)) {
             mismatches.remove(subject);

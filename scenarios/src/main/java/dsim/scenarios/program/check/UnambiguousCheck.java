@@ -49,12 +49,14 @@ final class UnambiguousCheck implements Condition {
     }
 
     private Optional<String> doubt() {
-        Optional<String> aboutNumbers = difference().or(() -> earlierDoubt.filter(any -> likely().holds()));
-        return aboutNumbers
-                .filter(any -> !readings.isRenumbered())
-                .or(() -> likely().holds()
-                        ? readings.hiddenLeader().or(() -> ambiguity.apply(readings.likely()))
-                        : readings.unknownLeader().filter(any -> !isInvariant));
+        Optional<String> aboutNumbers = difference().or(() -> likely().holds() ? earlierDoubt : Optional.empty());
+        if (aboutNumbers.isPresent() && !readings.isRenumbered()) {
+            return aboutNumbers;
+        }
+        if (likely().holds()) {
+            return readings.hiddenLeader().or(() -> ambiguity.apply(readings.likely()));
+        }
+        return isInvariant ? Optional.empty() : readings.unknownLeader();
     }
 
     @Override

@@ -181,8 +181,10 @@ final class LinkReports {
 
     /** If p1 itself prints {@code p1: 2}, the number may well be its neighbour, so that item is not read. */
     private static Optional<String> byItemWithDegree(ProgramNode reporter, Host host, String item) {
+        if (!reporter.config().edition().has(Behaviour.LISTS_OF_LINKS)) {
+            return Optional.empty();
+        }
         return NeighbourList.withoutDegree(item, host::isNode)
-                .filter(word -> reporter.config().edition().has(Behaviour.LISTS_OF_LINKS))
                 .flatMap(word -> host.isNode(word) ? Optional.of(word) : byAddress(host, word))
                 .filter(node -> !node.equals(reporter.name()));
     }

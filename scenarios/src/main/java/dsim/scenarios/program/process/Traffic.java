@@ -120,9 +120,16 @@ final class Traffic implements PacketSink {
                 (isSent ? event.peer() : event.node()).host(),
                 MessageTypes.nameOf(subject),
                 content.text(),
-                subject instanceof Payload payload ? payload.bytes() : isSent ? sentLast.get() : ByteString.empty(),
+                bytesOf(subject, isSent),
                 readsWholeTexts && content.isCut(),
                 content.placeholders());
+    }
+
+    private ByteString bytesOf(Object subject, boolean isSent) {
+        if (subject instanceof Payload payload) {
+            return payload.bytes();
+        }
+        return isSent ? sentLast.get() : ByteString.empty();
     }
 
     /** The text of a message, which its payload has only in a short form. */

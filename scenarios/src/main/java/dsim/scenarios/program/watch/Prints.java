@@ -53,11 +53,10 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     /** The check as the expectations of a scenario hold it. */
     public CheckDefinition<ProgramSettings> definition() {
+        String separator = who == Who.EACH ? " and " : " or ";
         String where = nodes.isEmpty()
                 ? ""
-                : nodes.stream()
-                        .map(Address::host)
-                        .collect(Collectors.joining(who == Who.EACH ? " and " : " or ", " on ", ""));
+                : nodes.stream().map(Address::host).collect(Collectors.joining(separator, " on ", ""));
         return new CheckDefinition<>(
                 (who == Who.NONE ? "never-prints '" : "prints '") + pattern + "'"
                         + (times > 1 ? " " + times + " times" : "") + where,
@@ -183,7 +182,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         @Override
         public Optional<Judged> judged() {
-            return Optional.of(new Judged(lines, "line")).filter(any -> edition.has(Behaviour.COUNTED_EVIDENCE));
+            return edition.has(Behaviour.COUNTED_EVIDENCE) ? Optional.of(new Judged(lines, "line")) : Optional.empty();
         }
 
         @Override
@@ -205,12 +204,10 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             }
             String found =
                     count(counted) == 0 ? "no such line" : "only " + count(counted) + " of " + times + " such lines";
-            return (who == Who.EACH
-                            ? counted.host() + " printed " + found
-                            : found + (count(counted) > 1 ? " were" : " was") + " printed")
-                    + (hasOlderLine
-                            ? " after the last " + (newerThan.equals(Trigger.CALM) ? "fault" : newerThan.word())
-                            : "")
+            String verb = count(counted) > 1 ? " were" : " was";
+            String lastEvent = newerThan.equals(Trigger.CALM) ? "fault" : newerThan.word();
+            return (who == Who.EACH ? counted.host() + " printed " + found : found + verb + " printed")
+                    + (hasOlderLine ? " after the last " + lastEvent : "")
                     + (withUnclearLines.contains(counted)
                             ? "; later lines were not counted, because they may be copies between the screen and a file"
                             : "")
@@ -221,11 +218,8 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
         @Override
         public Address node() {
-            return lacking()
-                    .filter(node -> who == Who.EACH)
-                    .or(() -> printer)
-                    .or(() -> nodes.stream().findFirst())
-                    .orElse(TraceEvent.noNode());
+            Optional<Address> blamed = who == Who.EACH ? lacking() : Optional.empty();
+            return blamed.or(() -> printer).or(() -> nodes.stream().findFirst()).orElse(TraceEvent.noNode());
         }
 
         @Override

@@ -204,10 +204,11 @@ final class ClockInput {
 
     /** Warns if the times of day are probably the readings of clock faces. */
     Optional<String> warning() {
-        return Optional.of(
-                        "--clock reads " + String.join(", ", writtenTimes) + " on a 24-hour clock, but these times"
-                                + " are closer on a 12-hour dial. If they are clock faces, add am or pm to each, as in 12:55pm,1:05pm")
-                .filter(any -> TimesOfDay.mayBeClockFaces(writtenTimes));
+        if (!TimesOfDay.mayBeClockFaces(writtenTimes)) {
+            return Optional.empty();
+        }
+        return Optional.of("--clock reads " + String.join(", ", writtenTimes) + " on a 24-hour clock, but these times"
+                + " are closer on a 12-hour dial. If they are clock faces, add am or pm to each, as in 12:55pm,1:05pm");
     }
 
     /** Says so if a use has a valid offset. An invalid use gets only its refusal. */

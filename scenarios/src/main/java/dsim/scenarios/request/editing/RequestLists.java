@@ -107,8 +107,9 @@ final class RequestLists {
         if (!places.mayList()) {
             return Optional.empty();
         } else if (!isExercise) {
-            return Optional.of(given + " is hashed as one word. To look up each number, give the nodes' --ids too")
-                    .filter(any -> given.value().matches("[0-9]+(, ?[0-9]+)+"));
+            return given.value().matches("[0-9]+(, ?[0-9]+)+")
+                    ? Optional.of(given + " is hashed as one word. To look up each number, give the nodes' --ids too")
+                    : Optional.empty();
         }
         List<String> words = values().stream()
                 .filter(value -> value.matches("(?i)(k|key)[ _-]?[0-9]+|[0-9]+( +[0-9]+)+"))

@@ -111,9 +111,10 @@ final class SavedOptions {
         List<String> others = clocks.stream()
                 .filter(clock -> !sets(later, ClockInput.pathOf(ClockInput.nodeOf(clock))))
                 .toList();
-        return others.isEmpty()
-                ? Optional.empty()
-                : Optional.of(others.equals(clocks) ? earlier : new Given(earlier.option(), String.join(",", others)));
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(others.equals(clocks) ? earlier : new Given(earlier.option(), String.join(",", others)));
     }
 
     private boolean replaces(Given later, Given earlier) {

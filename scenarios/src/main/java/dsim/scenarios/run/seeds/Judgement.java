@@ -74,7 +74,7 @@ public record Judgement(RunResult result, FaultEffects faults, Optional<RunResul
         return new Judgement(
                 result.withVerdicts(worse(result.outcome(), ofPlan), verdicts),
                 faults.and(alone),
-                Optional.of(alone).filter(any -> result.outcome() != Status.FAIL));
+                result.outcome() == Status.FAIL ? Optional.empty() : Optional.of(alone));
     }
 
     private static Status worse(Status one, Status other) {

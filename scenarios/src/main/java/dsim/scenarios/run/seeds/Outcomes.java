@@ -131,8 +131,9 @@ public record Outcomes(
     }
 
     private static String leftOut(long runs, String reason) {
-        return runs == 0
-                ? ""
-                : Numbers.counted(runs, "run") + (runs == 1 ? " is" : " are") + " left out, because " + reason + ". ";
+        if (runs == 0) {
+            return "";
+        }
+        return Numbers.counted(runs, "run") + (runs == 1 ? " is" : " are") + " left out, because " + reason + ". ";
     }
 }

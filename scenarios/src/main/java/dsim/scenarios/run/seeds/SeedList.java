@@ -45,6 +45,9 @@ public record SeedList(Seed first, long size, ImmutableMap<Seed, String> given) 
     /** The seeds in short, such as {@code 1..30}. */
     @Override
     public String toString() {
-        return size == 1 ? text(first) : text(first) + (given.isEmpty() ? ".." : ", ..., ") + text(get(size - 1));
+        if (size == 1) {
+            return text(first);
+        }
+        return text(first) + (given.isEmpty() ? ".." : ", ..., ") + text(get(size - 1));
     }
 }

@@ -84,7 +84,8 @@ final class Contradiction {
                         && cas.expected().equals(found)
                         && !cas.value().equals(found))
                 .toList();
-        return swaps.size() == 2 && sources.size() == (found.isPresent() ? 1 : 0)
+        int expectedSources = found.isPresent() ? 1 : 0;
+        return swaps.size() == 2 && sources.size() == expectedSources
                 ? Optional.of(swaps.get(0).node() + " and " + swaps.get(1).node() + " both found " + shown(found)
                         + " and replaced it, but only one compare-and-set can succeed.")
                 : Optional.empty();

@@ -89,9 +89,11 @@ public final class EarlyExits implements TraceSink {
         if (!exitedAtStart.containsAll(programs)) {
             return Optional.empty();
         }
-        String exits = programs.size() == 1
-                ? "The program has exited at its start"
-                : (programs.size() == 2 ? "Both" : "All " + programs.size()) + " programs have exited at their start";
+        String exits = switch (programs.size()) {
+            case 1 -> "The program has exited at its start";
+            case 2 -> "Both programs have exited at their start";
+            default -> "All " + programs.size() + " programs have exited at their start";
+        };
         String ending = programs.stream()
                 .flatMap(node -> lastLine
                         .apply(node)

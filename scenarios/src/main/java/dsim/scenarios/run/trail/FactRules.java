@@ -52,9 +52,11 @@ final class FactRules {
                 explain(fact, i * i * NEXT);
             }
         }
+        if (complaint.isOmission) {
+            return;
+        }
         complaint.facts.stream()
                 .limit(1)
-                .filter(fact -> !complaint.isOmission)
                 .flatMap(fact -> steps.trigger(complaint.completion(fact)).stream())
                 .flatMap(answer -> steps.request(answer).stream())
                 .filter(request -> !complaint.nodes.contains(request.node()))

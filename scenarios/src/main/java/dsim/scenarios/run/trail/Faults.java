@@ -225,10 +225,12 @@ final class Faults {
                         .noneMatch(step -> step.subject() instanceof FaultReport.Line line && tellsOf(fault, line)))
                 .filter(fault -> !hitsOneMessage(fault) || shown.stream().noneMatch(step -> hasDisturbed(fault, step)))
                 .toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
         long crashes = others.stream().filter(fault -> fault.is(Kind.CRASH)).count();
-        return others.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Not shown: " + Numbers.counted(others.size(), "other fault") + " before the failure"
-                        + (crashes == 0 ? "" : " (" + crashes + (crashes == 1 ? " crash)" : " crashes)")) + ".");
+        String ofCrashes = " (" + crashes + (crashes == 1 ? " crash)" : " crashes)");
+        return Optional.of("Not shown: " + Numbers.counted(others.size(), "other fault") + " before the failure"
+                + (crashes == 0 ? "" : ofCrashes) + ".");
     }
 }

@@ -90,9 +90,10 @@ public final class MessageText {
     /** Quotes a part of a split write. */
     static String ofPart(Payload part) {
         byte[] bytes = part.bytes().toByteArray();
-        return isUnreadable(part)
-                ? Numbers.counted(bytes.length, "byte")
-                : "'" + part.text() + (bytes[bytes.length - 1] == '\n' ? "\\n'" : "'");
+        if (isUnreadable(part)) {
+            return Numbers.counted(bytes.length, "byte");
+        }
+        return "'" + part.text() + (bytes[bytes.length - 1] == '\n' ? "\\n'" : "'");
     }
 
     private String ofProgram(Payload payload) {
@@ -164,7 +165,8 @@ public final class MessageText {
         int[] costs = new int[words.size()];
         int depth = 0;
         for (int i = 0; i < costs.length; i++) {
-            costs[i] = depth > 0 ? costs.length : i == 1 ? 1 : 2;
+            int atTopLevel = i == 1 ? 1 : 2;
+            costs[i] = depth > 0 ? costs.length : atTopLevel;
             for (int hit : hits) {
                 costs[i] = Math.min(costs[i], Math.abs(i - hit));
             }

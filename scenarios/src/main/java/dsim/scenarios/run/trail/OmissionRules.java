@@ -105,9 +105,13 @@ final class OmissionRules {
                             .filter(step -> step.isLost() && retry.origin.isBefore(step)))
                     .limit(1)
                     .toList();
-            ranking.propose(
-                    !values.isEmpty() ? BACKGROUND : missed.isEmpty() ? POSSIBLE : LIKELY - NEXT,
-                    Stream.concat(Stream.of(retry), missed.stream()));
+            int rank = LIKELY - NEXT;
+            if (!values.isEmpty()) {
+                rank = BACKGROUND;
+            } else if (missed.isEmpty()) {
+                rank = POSSIBLE;
+            }
+            ranking.propose(rank, Stream.concat(Stream.of(retry), missed.stream()));
         }
     }
 

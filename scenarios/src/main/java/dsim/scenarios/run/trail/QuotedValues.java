@@ -65,9 +65,7 @@ final class QuotedValues {
 
     private List<String> words(Step fact) {
         QuotedOperation operation = complaint.operations.get(fact);
-        Object subject = fact.subject() instanceof Property.DecidedBy by
-                ? by.decision()
-                : fact.subject() instanceof Property.DeliveredBy by ? by.delivery() : fact.subject();
+        Object subject = unwrapped(fact.subject());
         if (operation != null) {
             return wordsOf(operation.value().orElse(""));
         } else if (subject instanceof Property.Decided decided) {
@@ -86,6 +84,13 @@ final class QuotedValues {
                 .filter(word -> !(subject instanceof Property.Event) && Words.contains(texts.of(fact), word))
                 .filter(word -> !complaint.isOmission || !Words.isNumber(word))
                 .toList();
+    }
+
+    private static Object unwrapped(Object subject) {
+        if (subject instanceof Property.DecidedBy by) {
+            return by.decision();
+        }
+        return subject instanceof Property.DeliveredBy by ? by.delivery() : subject;
     }
 
     /**

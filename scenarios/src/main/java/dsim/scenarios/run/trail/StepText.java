@@ -190,11 +190,10 @@ final class StepText {
         }
         if (Faults.isLostBy(DropReason.LOSS, message) || Faults.isLostBy(DropReason.CUT, message)) {
             notes.add("lost");
+        } else if (Faults.isLostBy(DropReason.DOWN, message)) {
+            notes.add("lost: receiver down" + (crashesUnderWay(message) ? " on arrival" : ""));
         } else if (message.isLost()) {
-            notes.add("lost: "
-                    + (Faults.isLostBy(DropReason.DOWN, message)
-                            ? "receiver down" + (crashesUnderWay(message) ? " on arrival" : "")
-                            : message.end.orElseThrow().reason()));
+            notes.add("lost: " + message.end.orElseThrow().reason());
         } else if (message.is(Kind.SEND)) {
             notes.add(faults.isHeldByTcp(message) ? "TCP waits to repeat it" : "still on its way");
         } else if (message.isLate) {
@@ -221,12 +220,7 @@ final class StepText {
         String node = step.node().host();
         Optional<String> end = step.end.map(event -> time(event.timeNanos()));
         return switch (step.event.kind()) {
-            case FAULT ->
-                step.subject() instanceof FaultReport.Line line
-                        ? run.faultText().apply(line)
-                        : "the network " + (step.subject() == Disturbance.Noise.LOSS ? "loses" : "duplicates")
-                                + " packets at random, throughout the run";
-
+            case FAULT -> fault(step);
             case PAUSE -> node + " pauses" + end.map(at -> " until " + at).orElse("");
             case START -> node + " starts";
             case PERSIST -> node + " has last saved: " + texts.of(step);
@@ -240,6 +234,14 @@ final class StepText {
                         .or(() -> Optional.ofNullable(narration.get(step)))
                         .orElseGet(() -> node + " reports " + texts.of(step));
         };
+    }
+
+    private String fault(Step step) {
+        if (step.subject() instanceof FaultReport.Line line) {
+            return run.faultText().apply(line);
+        }
+        return "the network " + (step.subject() == Disturbance.Noise.LOSS ? "loses" : "duplicates")
+                + " packets at random, throughout the run";
     }
 
     private static String connection(Step step) {

@@ -262,6 +262,9 @@ final class AnimatedStyles {
     }
 
     private static String colour(Look look) {
-        return look.state().isWrong() ? WRONG : look.colour() < 0 ? "var(--faint)" : "var(--c" + look.colour() + ")";
+        if (look.state().isWrong()) {
+            return WRONG;
+        }
+        return look.colour() < 0 ? "var(--faint)" : "var(--c" + look.colour() + ")";
     }
 }

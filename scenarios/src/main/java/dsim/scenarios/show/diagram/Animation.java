@@ -51,7 +51,14 @@ public final class Animation {
         this.pace = scene.pace(ImmutableSet.of()); // an image shows no sketches
         long toNanos = Math.min(stretch.upperEndpoint(), result.virtualNanos());
         this.svg = new LoopingSvg(pace, Math.min(stretch.lowerEndpoint(), toNanos), toNanos);
-        this.radius = scene.nodes.size() <= NAMED_MAX ? 17 : scene.nodes.size() <= 3 * NAMED_MAX ? 9 : 4;
+        this.radius = radius(scene.nodes.size());
+    }
+
+    private static int radius(int nodes) {
+        if (nodes <= NAMED_MAX) {
+            return 17;
+        }
+        return nodes <= 3 * NAMED_MAX ? 9 : 4;
     }
 
     /**

@@ -150,8 +150,11 @@ final class StageLayout {
 
     /** Clockwise from the top. One or two nodes stand side by side with the others. */
     private void circle(List<String> members, Box2D area, boolean hasServers) {
-        double first =
-                members.size() == 1 ? (hasServers ? 0.25 : 0.75) : members.size() == 2 ? (hasServers ? 0 : 0.75) : 0;
+        double first = switch (members.size()) {
+            case 1 -> hasServers ? 0.25 : 0.75;
+            case 2 -> hasServers ? 0 : 0.75;
+            default -> 0;
+        };
         // Otherwise, one member would stand in the way from the server to the opposite member.
         first += hasServers && members.size() == 4 ? 0.125 : 0;
         for (int i = 0; i < members.size(); i++) {

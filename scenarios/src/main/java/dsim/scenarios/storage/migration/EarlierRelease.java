@@ -17,7 +17,10 @@ public enum EarlierRelease {
 
     /** The release that wrote a file, if it is one of these. */
     public static Optional<EarlierRelease> of(long format, String version) {
-        return version.equals(VERSION) && format <= 2 ? Optional.of(format == 1 ? FIRST : SECOND) : Optional.empty();
+        if (!version.equals(VERSION) || format > 2) {
+            return Optional.empty();
+        }
+        return Optional.of(format == 1 ? FIRST : SECOND);
     }
 
     public String commit() {

@@ -44,8 +44,14 @@ public final class InstantMethods {
 
     /** Nothing, or three, six or nine digits. */
     private static String fraction(int nanos) {
-        int length = nanos % 1_000_000 == 0 ? 3 : nanos % 1000 == 0 ? 6 : 9;
-        return nanos == 0 ? "" : "." + padded(nanos, 9).substring(0, length);
+if (nanos == 0) {
+return "";
+}
+String digits = padded(nanos, 9);
+while (digits.endsWith("000")) {
+digits = digits.substring(0, digits.length() - 3);
+}
+return "." + digits;
     }
 
     private static String padded(long number, int digits) {

@@ -48,10 +48,8 @@ public final class StringMethods {
                             flags.contains(","),
                             number(directive.group(3), DIGITS),
                             arguments[next++]);
-            text.append(
-                    flags.contains("-")
-                            ? Strings.padEnd(value, width, ' ')
-                            : Strings.padStart(value, width, flags.contains("0") ? '0' : ' '));
+char filler = flags.contains("0") ? '0' : ' ';
+text.append(flags.contains("-") ? Strings.padEnd(value, width, ' ') : Strings.padStart(value, width, filler));
         }
         return text.append(format.substring(end)).toString();
     }
@@ -71,9 +69,10 @@ public final class StringMethods {
             case "X" -> converted("x", isGrouped, digits, value).toUpperCase(Locale.ROOT);
             case "f", "e" -> {
                 double number = ((Number) value).doubleValue();
-                yield Double.isNaN(number) || Double.isInfinite(number)
-                        ? String.valueOf(number)
-                        : conversion.equals("f")
+if (Double.isNaN(number) || Double.isInfinite(number)) {
+yield String.valueOf(number);
+}
+yield conversion.equals("f")
                                 ? BigDecimal.valueOf(number)
                                         .setScale(digits, RoundingMode.HALF_UP)
                                         .toPlainString()
