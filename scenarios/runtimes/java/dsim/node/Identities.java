@@ -121,7 +121,7 @@ public final class Identities {
             return UNASSIGNED;
         }
         int hash = (int) Math.max(UNASSIGNED + 1, Entropy.mix(keyOf(object)) & HASH_MASK);
-        memory.putLong(object, 0, header & ~(HASH_MASK << shift) | (long) hash << shift);
+        memory.putLong(object, 0, (header & ~(HASH_MASK << shift)) | (long) hash << shift);
         return hash;
     }
 

@@ -67,8 +67,8 @@ public final class Waits {
             boolean awaitsReaders = next == null && isBlocked(task) && isReadWriteLock(blocker);
             for (Task other : Scheduler.TASKS) {
                 if (other.thread == next
-                        || monitor != null && other.holds(monitor)
-                        || awaitsReaders && isReader(requireNonNull(other.thread), requireNonNull(blocker))) {
+                        || (monitor != null && other.holds(monitor))
+                        || (awaitsReaders && isReader(requireNonNull(other.thread), requireNonNull(blocker)))) {
                     awaited.add(other);
                 }
             }

@@ -124,7 +124,7 @@ public final class SocketCalls {
             FileDescriptor socket, ProtocolFamily family, SocketOption<?> option, @Nullable Object value)
             throws IOException {
         boolean isSize = option == StandardSocketOptions.SO_SNDBUF || option == StandardSocketOptions.SO_RCVBUF;
-        if (value == null || isSize && (Integer) value < 0) {
+        if (value == null || (isSize && (Integer) value < 0)) {
             throw new IllegalArgumentException(
                     value == null ? "Invalid option value" : "Invalid send/receive buffer size");
         }

@@ -81,7 +81,7 @@ final class TcpSocket extends Endpoint implements Waits.RemoteCall {
 
     @Override
     boolean isWritable() {
-        return isConnected && (room > 0 || isShut) || !failure.isEmpty();
+        return (isConnected && (room > 0 || isShut)) || !failure.isEmpty();
     }
 
     void listen() throws IOException {

@@ -31,7 +31,7 @@ public final class Transfers {
     public static long readStream(FileDescriptor socket, long vectors, int count) throws IOException {
         Endpoint connection = Descriptor.of(socket, Endpoint.class);
         long total = 0;
-        for (int i = 0; i < count && (i == 0 || total > 0 && connection.available() > 0); i++) {
+        for (int i = 0; i < count && (i == 0 || (total > 0 && connection.available() > 0)); i++) {
             total += connection.read(Structures.bufferAddress(vectors, i), Structures.bufferLength(vectors, i));
         }
         return total;

@@ -87,7 +87,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
             Class<?> type = parameter.getParameter().getType();
-            return type == Seed.class || type == RunResult.class && scenario.isPresent();
+            return type == Seed.class || (type == RunResult.class && scenario.isPresent());
         }
 
         /** A placeholder, replaced for each seed. */
@@ -112,7 +112,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
             SeedFailures failures = new SeedFailures(context, seeds.size(), scenario);
             for (Seed seed : seeds) {
                 Optional<Judgement> judgement = scenario.flatMap(each -> each.judge(seed));
-                if (Thread.interrupted() || scenario.isPresent() && judgement.isEmpty()) {
+                if (Thread.interrupted() || (scenario.isPresent() && judgement.isEmpty())) {
                     throw new InterruptedException("interrupted at seed " + seed);
                 }
                 try {

@@ -101,7 +101,7 @@ public final class ByteString {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || other instanceof ByteString that && Arrays.equals(bytes, that.bytes);
+        return this == other || (other instanceof ByteString that && Arrays.equals(bytes, that.bytes));
     }
 
     @Override

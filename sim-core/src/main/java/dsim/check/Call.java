@@ -122,7 +122,7 @@ final class Call {
 
     /** Whether the place of this call in an order depends on the value {@link #sought}. */
     boolean dependsOnValue() {
-        return hasObserved() || compares && !hasFailed;
+        return hasObserved() || (compares && !hasFailed);
     }
 
     /** The value that a read has returned, or that a compare-and-set expects. */

@@ -85,7 +85,7 @@ final class SameState implements Condition {
      */
     private Optional<Difference> contradiction() {
         return differences().stream()
-                .filter(each -> each.own.isPresent() || hasReported(each.node) && !haveCrashed.contains(each.node))
+                .filter(each -> each.own.isPresent() || (hasReported(each.node) && !haveCrashed.contains(each.node)))
                 .findFirst();
     }
 

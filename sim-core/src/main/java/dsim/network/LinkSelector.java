@@ -60,7 +60,7 @@ public sealed interface LinkSelector {
         @Override
         public boolean contains(int from, int to) {
             return from != to
-                    && (some.contains(from) && others.contains(to) || some.contains(to) && others.contains(from));
+                    && ((some.contains(from) && others.contains(to)) || (some.contains(to) && others.contains(from)));
         }
 
         @Override

@@ -57,7 +57,7 @@ final class EventOrder implements EventQueue.Slots {
     public long tieKey(int slot) {
         long phase = phase(slot);
         long order = withinPhase(slot) ^ Long.MIN_VALUE;
-        return (phase << Long.SIZE - PHASE_BITS | order >>> PHASE_BITS) ^ Long.MIN_VALUE;
+        return (phase << (Long.SIZE - PHASE_BITS) | order >>> PHASE_BITS) ^ Long.MIN_VALUE;
     }
 
     private int phase(int slot) {

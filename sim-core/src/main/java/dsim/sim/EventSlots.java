@@ -78,7 +78,7 @@ final class EventSlots {
                 grow();
             }
         }
-        words[2 * slot] = (long) node << NODE_BITS + KIND_BITS | (long) source << KIND_BITS | kind.ordinal();
+        words[2 * slot] = (long) node << (NODE_BITS + KIND_BITS) | (long) source << KIND_BITS | kind.ordinal();
         words[2 * slot + 1] = key;
         subjects[slot] = subject;
         if (isRanked) {
@@ -123,7 +123,7 @@ final class EventSlots {
     }
 
     static int node(long header) {
-        return (int) (header >>> NODE_BITS + KIND_BITS);
+        return (int) (header >>> (NODE_BITS + KIND_BITS));
     }
 
     static int source(long header) {

@@ -277,7 +277,7 @@ public final class PickleWriter {
 
     private void putLittle(int value, int bytes) {
         for (int i = 0; i < bytes; i++) {
-            body.putByte(value >>> 8 * i);
+            body.putByte(value >>> (8 * i));
         }
     }
 

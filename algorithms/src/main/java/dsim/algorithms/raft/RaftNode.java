@@ -160,7 +160,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
 
     private void onRequestVote(Address candidate, RequestVote request) {
         boolean isUpToDate = request.lastTerm() > termOf(log.size())
-                || request.lastTerm() == termOf(log.size()) && request.lastIndex() >= log.size();
+                || (request.lastTerm() == termOf(log.size()) && request.lastIndex() >= log.size());
         boolean isGranted =
                 request.term() == term && isUpToDate && vote.orElse(candidate).equals(candidate);
         if (isGranted) {

@@ -143,7 +143,7 @@ final class ColumnPair {
     }
 
     boolean beats(ColumnPair rival) {
-        return evidence > rival.evidence || evidence == rival.evidence && loops == 0 && rival.loops > 0;
+        return evidence > rival.evidence || (evidence == rival.evidence && loops == 0 && rival.loops > 0);
     }
 
     /** Whether the shared values stand in their rows as chance would not put them. */
@@ -154,7 +154,7 @@ final class ColumnPair {
         double loopsByChance = equalCells / edges.size();
         long returned = right.beside(left).stream().filter(edges::contains).count() - loops;
         boolean listsBothDirections = left.values.equals(right.values)
-                || 2 * returned > edges.size() && returned > CHANCE_FACTOR * loopsByChance * loopsByChance;
+                || (2 * returned > edges.size() && returned > CHANCE_FACTOR * loopsByChance * loopsByChance);
         return isOrdered() || listsBothDirections || isUnlikely((double) loops, loopsByChance);
     }
 

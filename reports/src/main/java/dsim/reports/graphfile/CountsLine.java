@@ -13,7 +13,7 @@ record CountsLine(TableRow row) {
 
     /** Whether the line has that form. */
     boolean isPossible() {
-        return (row.width() == 2 || row.width() == 3 && row.cell(0).equals(row.cell(1)))
+        return (row.width() == 2 || (row.width() == 3 && row.cell(0).equals(row.cell(1))))
                 && row.cells().stream().limit(row.width()).allMatch(Lines::isWhole);
     }
 

@@ -45,7 +45,7 @@ final class Headline {
 
     static boolean isQuestion(Facts.Fact fact) {
         return fact.label().equals("question")
-                || fact.key().isEmpty() && fact.label().equals(CHANGED);
+                || (fact.key().isEmpty() && fact.label().equals(CHANGED));
     }
 
     /** Whether the document has passed only because its table {@code checks} is empty. People get no verdict then. */

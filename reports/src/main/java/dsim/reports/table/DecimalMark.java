@@ -80,6 +80,6 @@ public enum DecimalMark {
     private static boolean isPoint(List<String> doubtful, Separator separator, boolean areMostWhole) {
         return doubtful.stream().anyMatch(amount -> amount.contains(","))
                 ? separator == Separator.COMMA && areMostWhole
-                : separator == Separator.COMMA || separator != Separator.SEMICOLON && !areMostWhole;
+                : separator == Separator.COMMA || (separator != Separator.SEMICOLON && !areMostWhole);
     }
 }

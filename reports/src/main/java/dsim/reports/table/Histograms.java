@@ -57,6 +57,6 @@ final class Histograms {
         }
         boolean arePorts = numbers.first() >= PORT_MIN && numbers.last() <= PORT_MAX;
         double range = numbers.last() - numbers.first() + 1;
-        return arePorts || numbers.size() >= MANY_ROWS && numbers.size() >= NEARLY_FILLED * range;
+        return arePorts || (numbers.size() >= MANY_ROWS && numbers.size() >= NEARLY_FILLED * range);
     }
 }

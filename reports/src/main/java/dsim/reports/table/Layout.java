@@ -82,7 +82,8 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
         boolean isQuotedByR = lines.get(names.line() - 1).startsWith("\"")
                 && first.startsWith("\"")
                 && (names.width() > 1 || !first.endsWith("\""));
-        return isQuotedByR || separator != Separator.COMMA && names.width() > 1 && kind.namesIn(names) == names.width();
+        return isQuotedByR
+                || (separator != Separator.COMMA && names.width() > 1 && kind.namesIn(names) == names.width());
     }
 
     private static boolean areUnits(TableRow row) {

@@ -33,7 +33,8 @@ public final class NumberList {
                 + plain.substring(label.end(), plain.length() - (hasBrackets ? 1 : 0));
         List<TableRow> rows = TableRows.sample(list, Separator.ANY);
         int words = Splitter.on(' ').splitToList(label.group().strip()).size();
-        boolean isNoHeader = hasBrackets || !rows.isEmpty() && rows.get(0).width() >= Math.max(LABELLED_MIN, words + 1);
+        boolean isNoHeader =
+                hasBrackets || (!rows.isEmpty() && rows.get(0).width() >= Math.max(LABELLED_MIN, words + 1));
         return isNoHeader && isList(list) ? Optional.of(list) : Optional.empty();
     }
 
@@ -76,10 +77,10 @@ public final class NumberList {
         int size = TableRow.usualSize(rows);
         long usual = rows.stream().filter(row -> row.width() == size).count();
         boolean isWrapped = size >= WRAPPED
-                || size > 3
+                || (size > 3
                         && usual == rows.size() - 1
-                        && rows.get(rows.size() - 1).width() < size;
+                        && rows.get(rows.size() - 1).width() < size);
         return size > 1
-                && (rows.size() > 2 && TableRow.areNumbered(rows) || 3 * usual > 2L * rows.size() && !isWrapped);
+                && ((rows.size() > 2 && TableRow.areNumbered(rows)) || (3 * usual > 2L * rows.size() && !isWrapped));
     }
 }

@@ -30,7 +30,7 @@ public final class BenchmarkFork {
         long operations = Long.parseLong(args[3]);
         Sample fastest = round(execution, operations, operations == 0 ? seconds : 0);
         double second = Double.POSITIVE_INFINITY;
-        for (int i = 1; i < ROUNDS_MIN || i < ROUNDS_MAX && !fastest.isSettled(); i++) {
+        for (int i = 1; i < ROUNDS_MIN || (i < ROUNDS_MAX && !fastest.isSettled()); i++) {
             Sample next = round(execution, fastest.operations(), 0);
             second = Math.min(second, Math.max(next.nanos(), fastest.nanos()));
             fastest = next.nanos() < fastest.nanos() ? next : fastest;

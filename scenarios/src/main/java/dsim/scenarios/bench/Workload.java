@@ -117,7 +117,7 @@ public enum Workload {
         if (this == PYTHON_RUN) {
             return size >= 10;
         }
-        return this != ARBITRAGE && this != BELLMAN_FORD || size >= 2 && size <= 256;
+        return (this != ARBITRAGE && this != BELLMAN_FORD) || (size >= 2 && size <= 256);
     }
 
     /** Whether it consists of commands. Their baseline is another build of the program. */

@@ -122,9 +122,9 @@ public record Untested(
                 scenario.groups().stream().mapToInt(Group::size).sum())) {
             groups.stream()
                     .filter(each -> !each.tolerates(kind.faultKind(), scenario.claims())
-                            || kind == Chaos.Kind.CRASH
+                            || (kind == Chaos.Kind.CRASH
                                     && sparesAll
-                                    && each.tolerance().downAtOnce() == 0)
+                                    && each.tolerance().downAtOnce() == 0))
                     .forEach(each -> leftOut.put(each.group().runs(), kind.faultKind()));
         }
         return leftOut.build();

@@ -108,10 +108,10 @@ public final class Grading {
     /** A checker names no duties in a run that a variation has cut short. */
     private static boolean mayHavePoints(Mark mark) {
         return mark.hasPoints()
-                || (mark.obstacle().isPresent()
+                || ((mark.obstacle().isPresent()
                                 || mark.result() == Mark.Result.OPEN
                                 || mark.finding().kind() == Mark.Kind.ENDLESS)
-                        && Checker.isIn(Submission.compiled(mark.submission().draft()));
+                        && Checker.isIn(Submission.compiled(mark.submission().draft())));
     }
 
     /** The mark with the variations that its result needs. */
@@ -119,8 +119,8 @@ public final class Grading {
         Mark.Finding finding = mark.finding();
         boolean isShownByRun = finding.kind() == Mark.Kind.FAILED_CHECK
                 || finding.kind() == Mark.Kind.ENDLESS
-                || finding.kind() == Mark.Kind.UNTESTED
-                        && mark.runs().get(finding.run()).summary().outcome() == Status.VACUOUS;
+                || (finding.kind() == Mark.Kind.UNTESTED
+                        && mark.runs().get(finding.run()).summary().outcome() == Status.VACUOUS);
         ImmutableList<Variation> needed = isShownByRun ? needed(mark) : ImmutableList.of();
         if (needed.isEmpty()) {
             return mark;

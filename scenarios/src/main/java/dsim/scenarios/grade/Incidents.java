@@ -62,7 +62,7 @@ final class Incidents implements StepListener, StateSink {
                 showUsage.add(node);
             }
         } else if (event.subject() instanceof ProgramObservation.Exited exited
-                && (exited.status() != 0 || showUsage.contains(node) && isAtStart(node, event.timeNanos()))) {
+                && (exited.status() != 0 || (showUsage.contains(node) && isAtStart(node, event.timeNanos())))) {
             first.putIfAbsent(
                     kindOfExit(node, event.timeNanos()),
                     node.host() + " exited with status " + exited.status() + lastWords(node)

@@ -115,8 +115,8 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
                 .orElse(0L);
         return new Evidence(
                 outcome == RunOutcome.VACUOUS
-                                || outcome == RunOutcome.LEFT_OUT
-                                        && judgement.faults().isStalled()
+                                || (outcome == RunOutcome.LEFT_OUT
+                                        && judgement.faults().isStalled())
                         ? lack(result)
                         : "",
                 outcome == RunOutcome.LEFT_OUT,

@@ -73,7 +73,7 @@ public final class NodeNumbers {
                     && (group.count().isEmpty() || group.identity() instanceof Identity.ByPosition);
             for (Address node : group.addresses()) {
                 if (terms.givenIdOf(node).equals(Optional.of(word))
-                        || isNamedByNumber && node.host().matches("\\D+" + word)) {
+                        || (isNamedByNumber && node.host().matches("\\D+" + word))) {
                     return node.host();
                 }
             }

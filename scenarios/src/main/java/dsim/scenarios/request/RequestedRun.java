@@ -119,7 +119,8 @@ public record RequestedRun(Workspace workspace, Request request) {
         Optional<TreeDifference> fromFormer = compared.apply(former.read())
                 .map(wanted -> difference(readings, wanted, counts))
                 .orElse(fromToday);
-        return fromFormer.isEmpty() || !FormerScenarios.areKept(stored.origin().build()) && givesSameRun(former, stored)
+        return fromFormer.isEmpty()
+                        || (!FormerScenarios.areKept(stored.origin().build()) && givesSameRun(former, stored))
                 ? corrected.orElseGet(() -> new Match.Former("the shipped scenario", fromToday.get()))
                 : new Match.Other(fromFormer.get());
     }

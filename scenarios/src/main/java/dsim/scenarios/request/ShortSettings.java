@@ -157,7 +157,7 @@ final class ShortSettings {
         }
         boolean isSame = value.map(FlowText::of).stream().toList().equals(values);
         for (Edit edit : request.edits()) {
-            if (!isSame && (edit.isWithin(path) || value.isPresent() && TreePath.contains(edit.path(), path))) {
+            if (!isSame && (edit.isWithin(path) || (value.isPresent() && TreePath.contains(edit.path(), path)))) {
                 throw setting.contradiction(edit.given());
             }
         }

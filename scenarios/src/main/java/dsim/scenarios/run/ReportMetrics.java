@@ -143,6 +143,6 @@ final class ReportMetrics {
     boolean hasReceived() {
         Measured dropped = result.metrics().get("dropped.by-reason");
         return !number("messages.delivered").equals("0")
-                || dropped != null && dropped.parts().containsKey(DropReason.MALFORMED.toString());
+                || (dropped != null && dropped.parts().containsKey(DropReason.MALFORMED.toString()));
     }
 }

@@ -332,7 +332,7 @@ public final class Scope {
                 return group.count().map(known -> "unknown node '" + name + "': " + group.description());
             }
         }
-        if (!isComplete || !words.isEmpty() && !areAlgorithmsKnown()) {
+        if (!isComplete || (!words.isEmpty() && !areAlgorithmsKnown())) {
             return Optional.empty();
         }
         List<String> known = new ArrayList<>(groups.keySet());

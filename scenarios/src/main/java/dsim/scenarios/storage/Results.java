@@ -180,8 +180,8 @@ public record Results(ImmutableMap<Key, Object> values) {
                 .anyMatch(end -> values.containsKey(end) && correction.explains(end));
         return changedIn(later).stream()
                 .filter(key -> correction.explains(key)
-                        || hasOtherEnd && key.field().equals(CHECKS)
-                        || hasOtherEvidence && key.equals(verdict))
+                        || (hasOtherEnd && key.field().equals(CHECKS))
+                        || (hasOtherEvidence && key.equals(verdict)))
                 .collect(ImmutableList.toImmutableList());
     }
 

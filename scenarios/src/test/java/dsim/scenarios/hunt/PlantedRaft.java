@@ -189,7 +189,7 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
         boolean isUpToDate = switch (bug) {
             case NO_LOG_CHECK -> true;
             case LONGER_LOG_WINS -> ask.length() >= log.size();
-            default -> ask.lastTerm() > lastTerm() || ask.lastTerm() == lastTerm() && ask.length() >= log.size();
+            default -> ask.lastTerm() > lastTerm() || (ask.lastTerm() == lastTerm() && ask.length() >= log.size());
         };
         boolean isGranted = ask.term() == term && isUpToDate && (votedFor == NOBODY || votedFor == candidate);
         if (isGranted) {
@@ -201,7 +201,7 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
     }
 
     private void onVote(int voter, Vote vote) {
-        if (role != Role.CANDIDATE || !vote.isGranted() || vote.term() != term && bug != Bug.STALE_VOTE) {
+        if (role != Role.CANDIDATE || !vote.isGranted() || (vote.term() != term && bug != Bug.STALE_VOTE)) {
             return;
         }
         if (!voters.contains(voter) || bug == Bug.DUPLICATE_VOTE) {
@@ -273,7 +273,7 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
     }
 
     private void onReply(int peer, Reply reply) {
-        if (role != Role.LEADER || reply.term() != term && bug != Bug.STALE_REPLY) {
+        if (role != Role.LEADER || (reply.term() != term && bug != Bug.STALE_REPLY)) {
             return;
         }
         if (reply.isAccepted()) {

@@ -169,7 +169,7 @@ class StoryTest {
             if (names.equals("no node")) {
                 assertTrue(leaders.size() != 1, nanos + " " + context);
             } else if (!names.contains(" ") && !names.contains("–")) {
-                assertTrue(leaders.contains(names) || leaders.isEmpty() && hasShortGaps, nanos + " " + context);
+                assertTrue(leaders.contains(names) || (leaders.isEmpty() && hasShortGaps), nanos + " " + context);
             } else {
                 assertTrue(leaders.size() != 1, nanos + " " + context);
             }

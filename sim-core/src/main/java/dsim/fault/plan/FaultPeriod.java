@@ -80,9 +80,9 @@ public record FaultPeriod(FaultReport.Line line, long from, long to) {
     private static boolean certainlyEnds(Fault ending, Fault fault) {
         return ending.kind().undoes(fault.kind())
                 && (fault.kind().cuts()
-                        || ((Fault.OfNodes) ending).nodes() instanceof Target.Nodes restarted
+                        || (((Fault.OfNodes) ending).nodes() instanceof Target.Nodes restarted
                                 && ((Fault.OfNodes) fault).nodes() instanceof Target.Nodes crashed
-                                && restarted.addresses().containsAll(crashed.addresses()));
+                                && restarted.addresses().containsAll(crashed.addresses())));
     }
 
     /** Whether a heal or a restart may end a planned fault before its duration is over. */

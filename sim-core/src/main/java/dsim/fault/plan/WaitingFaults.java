@@ -120,7 +120,7 @@ public final class WaitingFaults {
                 : !waitingToBeEndedBy(entry).isEmpty() && !endsFaultInForce(entry);
         return followsWaitingFault
                 || overtaken.contains(entry)
-                || !entry.mayBeIdle() && Targets.leavesOf(fault).anyMatch(this::isUnsettledRole);
+                || (!entry.mayBeIdle() && Targets.leavesOf(fault).anyMatch(this::isUnsettledRole));
     }
 
     /** A deposed leader that a random fault has cut off still claims the role, but the plan means only one leader. */
@@ -129,6 +129,6 @@ public final class WaitingFaults {
             return false;
         }
         int count = targets.holdersOf(role.role()).size();
-        return count == 0 || count > 1 && role.role().equals("leader");
+        return count == 0 || (count > 1 && role.role().equals("leader"));
     }
 }

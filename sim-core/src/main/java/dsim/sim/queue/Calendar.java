@@ -97,7 +97,7 @@ final class Calendar implements BucketRing.Consumer {
     }
 
     private long yearOf(long someDay) {
-        return someDay >> years.shift() - days.shift();
+        return someDay >> (years.shift() - days.shift());
     }
 
     @Override

@@ -39,6 +39,6 @@ final class Entry {
 
     /** Converts the leading bits of a number to an offset, in the same order. */
     static long leading(long number) {
-        return (number ^ Long.MIN_VALUE) >>> Long.SIZE - OFFSET_BITS;
+        return (number ^ Long.MIN_VALUE) >>> (Long.SIZE - OFFSET_BITS);
     }
 }

@@ -43,7 +43,7 @@ final class EntrySort {
         }
         int[] next = positions;
         for (int i = 0; i < n; i++) {
-            next[(int) (source[i] - least >>> shift)]++;
+            next[(int) ((source[i] - least) >>> shift)]++;
         }
         int position = at;
         for (int digit = 0; digit < digits; digit++) {
@@ -53,7 +53,7 @@ final class EntrySort {
         }
         for (int i = 0; i < n; i++) {
             long entry = source[i];
-            target[next[(int) (entry - least >>> shift)]++] = entry;
+            target[next[(int) ((entry - least) >>> shift)]++] = entry;
         }
         Arrays.fill(next, 0, digits, 0);
     }
@@ -74,8 +74,8 @@ final class EntrySort {
                     position--;
                 }
                 entries[position] = entry;
-                ties |= position > from && Entry.sameOffset(entries[position - 1], entry)
-                        || position < i && Entry.sameOffset(entries[position + 1], entry);
+                ties |= (position > from && Entry.sameOffset(entries[position - 1], entry))
+                        || (position < i && Entry.sameOffset(entries[position + 1], entry));
                 movesLeft -= i - position;
                 if (movesLeft < 0) {
                     Arrays.sort(entries, from, to);

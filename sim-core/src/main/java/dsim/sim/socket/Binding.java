@@ -50,7 +50,7 @@ final class Binding {
 
     /** Whether it takes a datagram or a connection request that has reached its node under an address. */
     boolean accepts(String ip) {
-        boolean isAddressed = isWildcard() || local.host().equals(ip) || isExternal(ip) && isExternal(local.host());
+        boolean isAddressed = isWildcard() || local.host().equals(ip) || (isExternal(ip) && isExternal(local.host()));
         return isAddressed && (isListening || kind == Transport.Kind.DATAGRAM);
     }
 
@@ -66,8 +66,8 @@ final class Binding {
     boolean excludes(Binding later) {
         boolean overlaps = (isWildcard() || later.isWildcard() || local.equals(later.local))
                 && (serves(later.family) || later.serves(family));
-        boolean isShared = reuse == Host.Reuse.PORT && later.reuse == Host.Reuse.PORT
-                || reuse != Host.Reuse.NONE && later.reuse != Host.Reuse.NONE && !isListening;
+        boolean isShared = (reuse == Host.Reuse.PORT && later.reuse == Host.Reuse.PORT)
+                || (reuse != Host.Reuse.NONE && later.reuse != Host.Reuse.NONE && !isListening);
         return overlaps && !isShared && reuse != Host.Reuse.IMPLICIT && host.sharesMachineWith(later.host);
     }
 

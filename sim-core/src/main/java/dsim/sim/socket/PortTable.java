@@ -95,7 +95,7 @@ final class PortTable {
                 .filter(host -> isLoopback ? host.sharesMachineWith(from) : host.has(to.host()))
                 .findFirst()
                 .or(() -> bound.stream()
-                        .filter(host -> isLoopback || from.has(to.host()) && host.sharesMachineWith(from))
+                        .filter(host -> isLoopback || (from.has(to.host()) && host.sharesMachineWith(from)))
                         .findFirst())
                 .ifPresent(host -> routes.put(destination, host));
         return Optional.ofNullable(routes.get(destination));

@@ -119,7 +119,7 @@ public final class ArbitrageChecks {
                 waiting.remove(event.node());
             } else if (event.subject() instanceof FeedSilent
                     || event.subject() instanceof Interrupted
-                    || event.subject() instanceof SubscriptionSent sent && sent.why() == Reason.FIRST) {
+                    || (event.subject() instanceof SubscriptionSent sent && sent.why() == Reason.FIRST)) {
                 detectors.add(event.node());
                 waiting.add(event.node());
             }

@@ -84,7 +84,7 @@ final class Potentials {
         }
         for (Iterator<Integer> steps = unsettled.iterator(); steps.hasNext(); ) {
             int step = steps.next();
-            if (held.get(step) || !hasWayBack(step) && settle(step)) {
+            if (held.get(step) || (!hasWayBack(step) && settle(step))) {
                 steps.remove();
             }
         }

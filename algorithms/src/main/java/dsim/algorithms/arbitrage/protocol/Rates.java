@@ -324,7 +324,7 @@ final class Rates {
     private boolean isInverseUsed(int step) {
         return quotes[back(step)] != null
                 && (rules.inverse() == Inverse.ALWAYS
-                        || rules.inverse() == Inverse.UNLESS_QUOTED && quotes[step] == null && !oneWay.get(step));
+                        || (rules.inverse() == Inverse.UNLESS_QUOTED && quotes[step] == null && !oneWay.get(step)));
     }
 
     int numberOf(Step exchange) {

@@ -179,7 +179,7 @@ public enum BitcoinNetwork {
      */
     public long subsidy(int height) {
         int halvings = height / (hasTrivialWork() ? 150 : 210_000);
-        return halvings < Long.SIZE ? 50 * Amount.COIN >> halvings : 0;
+        return halvings < Long.SIZE ? (50 * Amount.COIN) >> halvings : 0;
     }
 
     /** The name on the command line. */

@@ -164,7 +164,7 @@ final class FileChain {
 
     private OptionalLong medianTime(List<Integer> earlier, boolean isWhole) {
         List<Integer> last = earlier.subList(Math.max(0, earlier.size() - MedianTime.BLOCKS), earlier.size());
-        return last.isEmpty() || last.size() < MedianTime.BLOCKS && !isWhole
+        return last.isEmpty() || (last.size() < MedianTime.BLOCKS && !isWhole)
                 ? OptionalLong.empty()
                 : OptionalLong.of(MedianTime.of(last.stream()
                         .map(index -> headers.get(index).time())

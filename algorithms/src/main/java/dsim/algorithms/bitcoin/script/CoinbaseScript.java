@@ -28,7 +28,7 @@ public final class CoinbaseScript {
         }
         Instructions start =
                 new Instructions(block.coinbase().get().inputs().get(0).script());
-        if (!start.next() || start.op() > HEIGHT_SIZE_MAX && start.small() < 0) {
+        if (!start.next() || (start.op() > HEIGHT_SIZE_MAX && start.small() < 0)) {
             return OptionalInt.empty();
         }
         try {

@@ -56,7 +56,7 @@ record TaprootWitness(ImmutableList<ByteString> stack, Optional<ByteString> anne
             return Optional.of(ScriptFault.SCHNORR_SIG_SIZE);
         }
         int kind = type() & ~SignedTransaction.ANYONE_CAN_PAY;
-        boolean isType = size == SIGNATURE_SIZE || kind >= SignedTransaction.ALL && kind <= SignedTransaction.SINGLE;
+        boolean isType = size == SIGNATURE_SIZE || (kind >= SignedTransaction.ALL && kind <= SignedTransaction.SINGLE);
         return isType ? Optional.empty() : Optional.of(ScriptFault.SCHNORR_SIG_HASHTYPE);
     }
 }

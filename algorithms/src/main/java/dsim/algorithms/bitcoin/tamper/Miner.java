@@ -44,7 +44,7 @@ public final class Miner {
         for (long time = header.time(); time < NONCES; time++) {
             byte[] bytes = header.withTime(time).toByteArray();
             for (long nonce = 0; nonce < NONCES; nonce++) {
-                if (tries == triesMax || tries % TELL_EVERY == 0 && !goesOn.test(tries)) {
+                if (tries == triesMax || (tries % TELL_EVERY == 0 && !goesOn.test(tries))) {
                     return new Result(Optional.empty(), tries);
                 }
                 tries++;
@@ -63,7 +63,7 @@ public final class Miner {
 
     private static void put(long nonce, byte[] bytes) {
         for (int i = 0; i < Integer.BYTES; i++) {
-            bytes[NONCE_AT + i] = (byte) (nonce >>> Byte.SIZE * i);
+            bytes[NONCE_AT + i] = (byte) (nonce >>> (Byte.SIZE * i));
         }
     }
 

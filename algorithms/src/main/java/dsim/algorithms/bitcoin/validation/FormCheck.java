@@ -153,7 +153,7 @@ final class FormCheck {
     private boolean isFinal(Transaction transaction) {
         long lockTime = transaction.lockTime();
         boolean isTime = lockTime >= LOCK_TIME_IS_TIME;
-        if (lockTime == 0 || !isTime && context.height().isEmpty()) {
+        if (lockTime == 0 || (!isTime && context.height().isEmpty())) {
             return true;
         }
         long now = isTime ? time() : context.height().getAsInt();

@@ -141,7 +141,7 @@ public record Validation(ImmutableList<Finding> findings) {
     private static Finding witnessCommitment(Block block, ChainContext context) {
         Optional<Hash256> promised = commitment(block);
         boolean isInForce = context.isFrom(context.network().rules().segwit())
-                || context.height().isEmpty() && block.hasWitness();
+                || (context.height().isEmpty() && block.hasWitness());
         if (promised.isPresent() && !block.hasWitness()) {
             return Finding.of(
                     Rule.WITNESS_COMMITMENT, Result.NOT_CHECKED, "the block was delivered without its witnesses");

@@ -148,9 +148,9 @@ final class KeyedRows {
     private static boolean isComment(TableRow row) {
         boolean isRule = row.filled() > 0 && row.count(cell -> cell.matches(":?---+:?")) == row.filled();
         return isRule
-                || row.width() <= CsvTable.FOURTH
+                || (row.width() <= CsvTable.FOURTH
                         && Comments.removed(row.cell(0)).isBlank()
-                        && !row.cell(0).isEmpty();
+                        && !row.cell(0).isEmpty());
     }
 
     /** The columns without an unnamed index and empty margins, with the key's columns as the first and the fourth. */
@@ -161,7 +161,7 @@ final class KeyedRows {
                 && (column == 0 || column > CsvTable.FOURTH)
                 && rows.stream()
                         .map(row -> row.cell(column))
-                        .allMatch(cell -> cell.isEmpty() || hasHeader && column == 0 && Cells.isDigits(cell)));
+                        .allMatch(cell -> cell.isEmpty() || (hasHeader && column == 0 && Cells.isDigits(cell))));
         int id = Iterables.indexOf(names, KeyedRows::isId);
         int year = Iterables.indexOf(names, KeyedRows::isYear);
         if (columns.size() > CsvTable.FOURTH

@@ -393,7 +393,7 @@ final class ChordMember {
     private ImmutableList<Peer> list(Iterable<Peer> peers) {
         List<Peer> list = new ArrayList<>();
         for (Peer peer : peers) {
-            if (peer.equals(self) && !list.isEmpty() || list.size() == config.successors()) {
+            if ((peer.equals(self) && !list.isEmpty()) || list.size() == config.successors()) {
                 break;
             } else if (!list.contains(peer)) {
                 list.add(peer);

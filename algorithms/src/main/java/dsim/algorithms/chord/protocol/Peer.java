@@ -32,7 +32,7 @@ public record Peer(BigInteger id, Address address) {
      */
     @Override
     public boolean equals(Object other) {
-        return this == other || other instanceof Peer that && address.equals(that.address) && id.equals(that.id);
+        return this == other || (other instanceof Peer that && address.equals(that.address) && id.equals(that.id));
     }
 
     @Override

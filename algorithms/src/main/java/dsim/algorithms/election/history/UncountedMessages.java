@@ -106,8 +106,8 @@ public final class UncountedMessages implements TraceSink {
     /** Whether the start of an election or its answer is missing, although an unknown type may stand for it. */
     public boolean lacksStep() {
         return missingKinds().contains(ElectionCost.ELECTION)
-                || missingKinds().contains(ElectionCost.OK)
-                        && !guesses(ElectionCost.OK).isEmpty();
+                || (missingKinds().contains(ElectionCost.OK)
+                        && !guesses(ElectionCost.OK).isEmpty());
     }
 
     /** The unknown types that answer elections, if no type counts as OK. */

@@ -61,7 +61,7 @@ record MeasuredCase(
         private Optional<Summary> summary() {
             double[] totals = rows.stream()
                     .filter(row -> row.role() == Role.SAMPLE
-                            || row.role() != Role.EXTREME && (row.areAllStarters() || isConstant))
+                            || (row.role() != Role.EXTREME && (row.areAllStarters() || isConstant)))
                     .mapToDouble(CountedElection::total)
                     .toArray();
             return totals.length == 0 ? Optional.empty() : Optional.of(Summary.of(totals));

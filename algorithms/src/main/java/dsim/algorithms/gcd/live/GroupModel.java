@@ -156,7 +156,7 @@ public final class GroupModel implements LiveModel {
     /** A member that is heard again has been down only if its port shows it. */
     private void onHeard(Member member) {
         member.silence
-                .filter(silence -> silence.hasMoved || silence.isRefused && member.wasHeard)
+                .filter(silence -> silence.hasMoved || (silence.isRefused && member.wasHeard))
                 .ifPresent(silence -> {
                     faults.add(fault(silence.since, "crash", member));
                     faults.add(fault(Math.max(now, silence.since) + 1, "restart", member));
@@ -196,9 +196,9 @@ public final class GroupModel implements LiveModel {
 
     @Override
     public boolean isAnswer(Object request, Object message) {
-        return request instanceof GroupMessage.Join && message instanceof GroupMessage.Members
-                || request instanceof GroupMessage.Election && message instanceof GroupMessage.Ok
-                || request instanceof GroupMessage.Probe && message instanceof GroupMessage.ProbeAnswer;
+        return (request instanceof GroupMessage.Join && message instanceof GroupMessage.Members)
+                || (request instanceof GroupMessage.Election && message instanceof GroupMessage.Ok)
+                || (request instanceof GroupMessage.Probe && message instanceof GroupMessage.ProbeAnswer);
     }
 
     @Override

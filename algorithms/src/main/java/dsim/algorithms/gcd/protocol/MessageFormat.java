@@ -23,8 +23,8 @@ public record MessageFormat(
     /** Whether a GCD accepts this as the verb of a request. */
     public boolean isJoin(Pickled verb) {
         return verb.equals(Pickled.of(join()))
-                || dialect == Dialect.ANY
-                        && Stream.of(Dialect.values()).anyMatch(term -> verb.equals(Pickled.of(term.join)));
+                || (dialect == Dialect.ANY
+                        && Stream.of(Dialect.values()).anyMatch(term -> verb.equals(Pickled.of(term.join))));
     }
 
     public String hello() {
@@ -34,8 +34,8 @@ public record MessageFormat(
     /** Whether a member accepts this as a greeting. */
     public boolean isHello(Pickled verb) {
         return verb.equals(Pickled.of(hello()))
-                || dialect == Dialect.ANY
-                        && Stream.of(Dialect.values()).anyMatch(term -> verb.equals(Pickled.of(term.hello)));
+                || (dialect == Dialect.ANY
+                        && Stream.of(Dialect.values()).anyMatch(term -> verb.equals(Pickled.of(term.hello))));
     }
 
     public String election() {

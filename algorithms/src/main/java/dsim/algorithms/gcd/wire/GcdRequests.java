@@ -33,7 +33,7 @@ final class GcdRequests {
     private GcdRequests() {}
 
     static GroupMessage read(Pickled request, GcdServer.Config rules) {
-        boolean isLabOne = rules.lab() == Lab.ONE || rules.lab() == Lab.BOTH && request instanceof Text;
+        boolean isLabOne = rules.lab() == Lab.ONE || (rules.lab() == Lab.BOTH && request instanceof Text);
         if (!isLabOne) {
             return join(request, rules);
         }

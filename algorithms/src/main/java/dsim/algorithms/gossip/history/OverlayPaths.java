@@ -118,7 +118,7 @@ record OverlayPaths(int components, int largest, int least, int most) {
             for (int i = 0; i < starts.length; i++) {
                 seen[starts[i]] = 1L << i;
             }
-            long all = -1L >>> Long.SIZE - starts.length;
+            long all = -1L >>> (Long.SIZE - starts.length);
             long[] last = Arrays.copyOf(seen, seen.length); // the compiled simulator cannot clone a long[]
             long[] next = new long[neighbours.length];
             for (int distance = 0; ; distance++) {

@@ -78,7 +78,7 @@ public record GossipTheory(
                         && link.duplicate() == 0
                         && link.loss() instanceof Loss.Independent loss
                         && (loss.probability() == 0
-                                || loss.probability() < 1 && run.config().transport() == Transport.Kind.DATAGRAM)
+                                || (loss.probability() < 1 && run.config().transport() == Transport.Kind.DATAGRAM))
                 ? Optional.of(loss.probability())
                 : Optional.empty();
     }

@@ -146,7 +146,7 @@ public final class LabCodec implements Codec<LabMessage> {
     private Optional<Decoded<LabMessage>> decodePlain(ByteBuffer in, String text, int begin, boolean isComplete) {
         if (isListExpected) {
             Optional<LabMessage> list = isComplete || isWhole(text) ? readList(text.strip()) : Optional.empty();
-            if (list.isPresent() || !isComplete && text.length() > READ_BYTES) {
+            if (list.isPresent() || (!isComplete && text.length() > READ_BYTES)) {
                 in.position(list.isPresent() ? in.limit() : in.position());
                 return list.map(LabCodec::decoded);
             }

@@ -124,7 +124,7 @@ final class QuoteRows {
                             .contains(at.base());
         }
         List<Integer> named = table.columnsNamed(String.join("|", BASE, QUOTE, CODE));
-        return !table.hasHeader() || named.contains(at.base()) && (at.quote() < 0 || named.contains(at.quote()));
+        return !table.hasHeader() || (named.contains(at.base()) && (at.quote() < 0 || named.contains(at.quote())));
     }
 
     private static DelimitedTable tableIn(String text) {
@@ -284,7 +284,7 @@ final class QuoteRows {
         for (int other : table.columnsOf(cell -> !Cells.amount(cell).isEmpty())) {
             String name = Cells.key(table.name(other));
             if (!price.used().contains(other)
-                    && (other < base && quote >= 0 && !name.matches(INDEX) || name.matches(".*(time|date).*"))) {
+                    && ((other < base && quote >= 0 && !name.matches(INDEX)) || name.matches(".*(time|date).*"))) {
                 if (table.sample().get(0).cell(other).contains("/")) {
                     return new Columns(other, base, quote, price); // so that the error names the forms of a date
                 }

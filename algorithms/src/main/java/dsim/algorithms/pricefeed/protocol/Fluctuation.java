@@ -99,7 +99,7 @@ final class Fluctuation {
         List<Quote> quotes = new ArrayList<>();
         for (Reference reference : references) {
             boolean isLeftOut = plan.chance(config.gap());
-            if (!isLeftOut || isPlanted && pair.contains(reference)) {
+            if (!isLeftOut || (isPlanted && pair.contains(reference))) {
                 quotes.add(reference.quote(micros, config.layout()));
             }
         }

@@ -135,7 +135,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
 
     /** All loopback addresses are the same host. */
     private static boolean isSameHost(Address one, Address other) {
-        return one.host().equals(other.host()) || isLoopback(one) && isLoopback(other);
+        return one.host().equals(other.host()) || (isLoopback(one) && isLoopback(other));
     }
 
     private static boolean isLoopback(Address address) {

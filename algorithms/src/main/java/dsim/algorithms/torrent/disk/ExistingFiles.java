@@ -68,7 +68,7 @@ final class ExistingFiles {
         ImmutableList.Builder<KeptCopy> kept = ImmutableList.builder();
         for (FileEntry file : metainfo.files()) {
             long size = file.isPadding() ? 0 : folder.file(file).size();
-            if (size > file.length() || size > 0 && withForeignBlocks.contains(file)) {
+            if (size > file.length() || (size > 0 && withForeignBlocks.contains(file))) {
                 copies = kept.add(folder.copy(file)).build();
                 folder.file(file).truncate(file.length());
             }

@@ -145,7 +145,7 @@ final class TransferReport implements LiveObserver {
     }
 
     private boolean isComplete() {
-        return hasLeft || fetched == missing && joinedAt > 0;
+        return hasLeft || (fetched == missing && joinedAt > 0);
     }
 
     @Override
@@ -178,7 +178,7 @@ final class TransferReport implements LiveObserver {
 
     @Override
     public Optional<String> failure() {
-        if (hasLeft || isComplete() && hasMetAnybody) {
+        if (hasLeft || (isComplete() && hasMetAnybody)) {
             return Optional.empty();
         }
         String what = isComplete()

@@ -113,7 +113,7 @@ class DownloadTest {
         PeerConnection seed = connect(download, piece -> true);
         connect(download, piece -> piece != 64 && piece != 129);
         connect(download, piece -> piece != 64 && piece != 129 && piece != 63);
-        connect(download, piece -> piece == 129 || piece > 0 && piece < 63 || piece > 64 && piece < 129);
+        connect(download, piece -> piece == 129 || (piece > 0 && piece < 63) || (piece > 64 && piece < 129));
         connect(download, piece -> piece != 63 && piece != 64 && piece != 129);
         download.unavailable(connect(download, piece -> piece == 64).pieces);
         connect(download, piece -> piece == 63);

@@ -41,7 +41,7 @@ record StudentGroups(Path directory, String scenario, Optional<Path> reference) 
         }
         Path own = real(scenario).resolveSibling("");
         Set<Path> distinct = ImmutableSet.copyOf(named.values());
-        if (named.size() <= 1 || distinct.size() == 1 && !distinct.contains(own)) {
+        if (named.size() <= 1 || (distinct.size() == 1 && !distinct.contains(own))) {
             return ImmutableSet.copyOf(named.keySet());
         }
         Path solution = reference

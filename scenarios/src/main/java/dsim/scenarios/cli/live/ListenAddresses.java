@@ -61,7 +61,7 @@ record ListenAddresses<C extends Record>(
      */
     Address first(String option, String listen) {
         Address given = Endpoint.toListen(option, listen);
-        boolean isOpen = listen.indexOf(':') < 0 || mode.isAnnouncingAddress() && Endpoint.isEveryInterface(given);
+        boolean isOpen = listen.indexOf(':') < 0 || (mode.isAnnouncingAddress() && Endpoint.isEveryInterface(given));
         Address first = isOpen ? Address.of(defaultHost(), given.port()) : Endpoint.withIp(given);
         if (first.host().indexOf(':') >= 0) {
             objectToIpv6(first);

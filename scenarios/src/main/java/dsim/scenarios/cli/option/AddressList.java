@@ -93,7 +93,7 @@ record AddressList(ImmutableMap<String, Integer> lines, String summary) {
         for (int i = 0; i < row.cells().size(); i++) {
             String cell = row.cell(i);
             boolean isHost = DOTTED_HOST.matcher(cell).matches()
-                    || row.width() == 2 && !Cells.isNumber(cell) && !Cells.isMissing(cell);
+                    || (row.width() == 2 && !Cells.isNumber(cell) && !Cells.isMissing(cell));
             if (ADDRESS.matcher(cell).matches()) {
                 found.add(cell);
             } else if (isHost && Cells.isDigits(Cells.whole(row.cell(i + 1)))) {

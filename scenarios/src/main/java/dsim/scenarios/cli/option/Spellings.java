@@ -64,7 +64,7 @@ public final class Spellings {
                     has(command, name) ? PlacementOptions.has(command.findOption(name)) : ChangeOptions.areIn(command);
             if (mayBeParameter) {
                 boolean hasValue =
-                        isAttached || mayTakeNext && (hasArgument || !isOnlyScenario(console, command, words, i + 1));
+                        isAttached || (mayTakeNext && (hasArgument || !isOnlyScenario(console, command, words, i + 1)));
                 if (!has(command, name)) {
                     ParameterOptions.declare(command, name, hasValue);
                 } else if (!hasValue) {
@@ -103,7 +103,7 @@ public final class Spellings {
     static Optional<String> take(List<String> words, String option, Predicate<String> isSuitable) {
         for (int i = 0; i < words.size(); i++) {
             boolean isAttached = words.get(i).startsWith(option + "=");
-            if (isAttached || words.get(i).equals(option) && i + 1 < words.size()) {
+            if (isAttached || (words.get(i).equals(option) && i + 1 < words.size())) {
                 String value = isAttached ? words.get(i).substring(option.length() + 1) : words.get(i + 1);
                 if (!value.startsWith("--") && isSuitable.test(value)) {
                     words.subList(i, i + (isAttached ? 1 : 2)).clear();
@@ -143,9 +143,9 @@ public final class Spellings {
         String word = words.get(at);
         boolean isLast = at == words.size() - 1;
         boolean needsScenario = !has(command, "--sizes"); // a study also works without a scenario
-        return isLast && needsScenario
-                || (isLast || words.get(at + 1).startsWith("--"))
+        return (isLast && needsScenario)
+                || ((isLast || words.get(at + 1).startsWith("--"))
                         && (Resolver.looksLikeScenario(console, word)
-                                || new File(console.directory().toAbsolutePath().toFile(), word).isDirectory());
+                                || new File(console.directory().toAbsolutePath().toFile(), word).isDirectory()));
     }
 }

@@ -58,7 +58,8 @@ record NextCommands(Console console, RunArguments arguments) {
     }
 
     private Optional<ImmutableList<String>> stepsOrExperiment(Lab lab) {
-        if (arguments.story().isAsked() || lab.offersPage() && arguments.files().hasPage()) {
+        if (arguments.story().isAsked()
+                || (lab.offersPage() && arguments.files().hasPage())) {
             return lab.experiments().stream().findFirst().map(first -> first.command(lab));
         }
         return Optional.of(

@@ -60,7 +60,7 @@ public final class Triggers {
      */
     public static Optional<Long> firstInPlan(ExpectationSpec spec, FaultSchedule faults) {
         if (!(spec instanceof ExpectationSpec.Eventually claim)
-                || claim.after().equals(Trigger.START_OF_RUN) && claim.within().isEmpty()) {
+                || (claim.after().equals(Trigger.START_OF_RUN) && claim.within().isEmpty())) {
             return Optional.empty();
         }
         List<FaultPeriod> planned = FaultPeriod.expectedIn(faults).stream()
@@ -71,16 +71,16 @@ public final class Triggers {
 
     private static boolean mayCause(FaultSchedule.Entry entry, String word) {
         FaultKind kind = entry.fault().kind();
-        return beginsWith(kind, word) || entry.lasting().isPresent() && endsWith(kind, word);
+        return beginsWith(kind, word) || (entry.lasting().isPresent() && endsWith(kind, word));
     }
 
     private static boolean beginsWith(FaultKind kind, String word) {
-        return kind.toString().equals(word) || word.equals("crash") && kind.takesDown();
+        return kind.toString().equals(word) || (word.equals("crash") && kind.takesDown());
     }
 
     private static boolean endsWith(FaultKind kind, String word) {
         return word.equals("heal")
-                || word.equals("restart") && kind.takesDown()
-                || word.equals("resume") && kind.effect() == FaultKind.Effect.FREEZES_NODES;
+                || (word.equals("restart") && kind.takesDown())
+                || (word.equals("resume") && kind.effect() == FaultKind.Effect.FREEZES_NODES);
     }
 }

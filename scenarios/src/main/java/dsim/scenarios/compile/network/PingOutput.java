@@ -30,8 +30,8 @@ final class PingOutput {
         return text.lines()
                 .limit(HEAD_LINES)
                 .anyMatch(line -> line.matches("PING(6| \\S+ ?)\\(.*bytes.*|Pinging .* of data:")
-                        || (line.contains(": ") || line.contains("icmp_seq="))
-                                && TIME.matcher(line).find());
+                        || ((line.contains(": ") || line.contains("icmp_seq="))
+                                && TIME.matcher(line).find()));
     }
 
     /**

@@ -159,7 +159,7 @@ public record ClassList(
                 } else if (VALUE.matcher(cell).lookingAt()) {
                     addValue(student, cell);
                     hasValue = true;
-                } else if (cell.contains("=") || hasValue && row.size() != header.size() && !isNamed(row)) {
+                } else if (cell.contains("=") || (hasValue && row.size() != header.size() && !isNamed(row))) {
                     throw new TableException(
                             line,
                             Cells.shown(cell) + " is no PATH=VALUE; a value with a comma needs quotes around its cell");

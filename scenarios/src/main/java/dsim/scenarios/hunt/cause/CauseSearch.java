@@ -84,7 +84,7 @@ final class CauseSearch {
         }
         List<Disturbance> enough = found.get();
         boolean hasLostMessages = !suspects.containsAll(enough);
-        suspects.removeIf(suspect -> enough.contains(suspect) || hasLostMessages && suspect == Noise.LOSS);
+        suspects.removeIf(suspect -> enough.contains(suspect) || (hasLostMessages && suspect == Noise.LOSS));
         boolean needsLatency =
                 shipped.filter(latency -> passesWith(enough, latency)).isPresent();
         return new Causes(

@@ -85,12 +85,12 @@ final class Cause {
     private static boolean waits(ScenarioShrinker.Failing failing) {
         return failing.failure().claimIn(failing.result()).stream()
                 .anyMatch(claim -> claim instanceof ExpectationSpec.Sometimes
-                        || claim.isGoal() && waits(claim.judgedCheck().orElseThrow()));
+                        || (claim.isGoal() && waits(claim.judgedCheck().orElseThrow())));
     }
 
     private static boolean waits(Check<?> check) {
         Object condition = check.factory();
-        return condition instanceof Checker || condition instanceof Prints prints && prints.who() != Prints.Who.NONE;
+        return condition instanceof Checker || (condition instanceof Prints prints && prints.who() != Prints.Who.NONE);
     }
 
     private static List<String> faults(ScenarioDraft draft) {
@@ -136,8 +136,8 @@ final class Cause {
                 text -> Candidates.tried(calm, run)
                         .map(result -> result.verdicts().stream()
                                 .filter(verdict -> !verdict.holds()
-                                        || verdict.isVacuous()
-                                                && result.thrown().isPresent())
+                                        || (verdict.isVacuous()
+                                                && result.thrown().isPresent()))
                                 .map(Verdict::name)
                                 .collect(ImmutableSet.toImmutableSet())));
     }

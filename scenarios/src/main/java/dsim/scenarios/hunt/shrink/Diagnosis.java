@@ -81,7 +81,8 @@ public record Diagnosis(Chaos chaos, ScenarioShrinker.Failing smallest) {
     private Stream<FaultReport.Line> remaining(FaultKind kind) {
         return smallest.result().ledger().lines().stream().filter(fault -> {
             FaultKind now = fault.entry().fault().kind();
-            return fault.affected() > 0 && (now.toleratedAs() == kind || now == FaultKind.LOSE && kind.dropsMessages());
+            return fault.affected() > 0
+                    && (now.toleratedAs() == kind || (now == FaultKind.LOSE && kind.dropsMessages()));
         });
     }
 

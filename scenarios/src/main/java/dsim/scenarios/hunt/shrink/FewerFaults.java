@@ -133,8 +133,8 @@ record FewerFaults(Candidates search) {
 
     private static boolean hasUnnamedBlocks(Fault fault) {
         return fault instanceof Fault.Split
-                || fault instanceof Fault.Partition partition
-                        && !partition.blocks().stream().allMatch(Target.Nodes.class::isInstance);
+                || (fault instanceof Fault.Partition partition
+                        && !partition.blocks().stream().allMatch(Target.Nodes.class::isInstance));
     }
 
     /**

@@ -188,7 +188,7 @@ public final class RecordedScenario implements TraceSink {
         ExpectationSpec claim = scenario.claims().get(check);
         return plan.isAsPlanned()
                 || claim.isOfSafety()
-                || wasTested && !plan.checksOfFaults(scenario).contains(text);
+                || (wasTested && !plan.checksOfFaults(scenario).contains(text));
     }
 
     private String network() {

@@ -50,7 +50,7 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
             if (metric != null
                     && a.values().containsKey(key)
                     && b.values().containsKey(key)
-                    && (metric.samples() > 0 && metric.value().isPresent()
+                    && ((metric.samples() > 0 && metric.value().isPresent())
                             || !a.number(key).equals(b.number(key)))) {
                 pairs.add(new Pair(
                         key.toString(),

@@ -85,7 +85,7 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
             case DUPLICATE -> subject + " from " + node + " to " + event.peer().host() + " was duplicated";
             default -> EventText.words(event);
         };
-        boolean needsOnlyType = subject.endsWith("[]") || event.message() != 0 && !differsInContent();
+        boolean needsOnlyType = subject.endsWith("[]") || (event.message() != 0 && !differsInContent());
         return words.replace(
                 subject,
                 needsOnlyType ? MessageTypes.nameOf(event.subject()) : Ascii.truncate(subject, EVENT_TEXT_MAX, "…"));

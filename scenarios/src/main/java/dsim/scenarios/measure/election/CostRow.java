@@ -21,7 +21,7 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
      */
     long unfinished() {
         return trials.stream()
-                .filter(trial -> trial.abort().isPresent() || trial.count().isPresent() && !trial.isFinished())
+                .filter(trial -> trial.abort().isPresent() || (trial.count().isPresent() && !trial.isFinished()))
                 .count();
     }
 

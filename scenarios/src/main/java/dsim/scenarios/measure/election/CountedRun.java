@@ -39,7 +39,7 @@ record CountedRun(RunResult asWritten, ElectionCount count, Optional<String> abo
         ElectionCounter counter = new ElectionCounter(scenario, awaitsCrash, Optional.empty());
         RunResult run = simulator.run(scenario, Iterables.concat(counter.sinks(), List.of(listeners)));
         CountedRun first = of(run, run, counter);
-        if (first.count.isFinished() || first.abort.isPresent() || awaitsCrash && !first.count.hasLeaderCrashed()) {
+        if (first.count.isFinished() || first.abort.isPresent() || (awaitsCrash && !first.count.hasLeaderCrashed())) {
             return first;
         }
         Duration end = Duration.ofNanos(run.virtualNanos());

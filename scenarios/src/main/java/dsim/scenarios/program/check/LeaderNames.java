@@ -110,7 +110,7 @@ final class LeaderNames {
                 .filter(lost ->
                         otherName(lost, name).isEmpty() || otherName(lost, name).equals(ofLeader))
                 .filter(lost -> ofLeader.isPresent()
-                        || namesAtLoss.containsEntry(lost, name) && !everFollowed.containsEntry(lost, name));
+                        || (namesAtLoss.containsEntry(lost, name) && !everFollowed.containsEntry(lost, name)));
     }
 
     /**
@@ -153,6 +153,6 @@ final class LeaderNames {
 
     boolean mayMean(String name, Address node) {
         return lostLeader(name).equals(Optional.of(node))
-                || possibleOwners.containsEntry(name, node) && !followersAtLoss.containsEntry(name, node);
+                || (possibleOwners.containsEntry(name, node) && !followersAtLoss.containsEntry(name, node));
     }
 }

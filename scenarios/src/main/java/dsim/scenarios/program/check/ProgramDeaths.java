@@ -143,7 +143,7 @@ final class ProgramDeaths implements StateSink {
     }
 
     private void onCrash(String node, long nowNanos) {
-        boolean isPeer = running.contains(node) && (overlay.isPeer(node) || reporters.contains(node) && !hasLinkRule);
+        boolean isPeer = running.contains(node) && (overlay.isPeer(node) || (reporters.contains(node) && !hasLinkRule));
         onStop(node);
         if (isPeer) {
             Crash crash = new Crash(node, nowNanos);

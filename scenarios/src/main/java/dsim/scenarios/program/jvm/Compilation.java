@@ -70,7 +70,7 @@ final class Compilation {
         while (!sources.isEmpty() && !compile(sources, main)) {
             boolean hasDropped =
                     sources.removeAll(errors.stream().map(Diagnostic::getSource).collect(Collectors.toSet()));
-            if (!hasDropped || main.isPresent() && !sources.contains(main.get())) {
+            if (!hasDropped || (main.isPresent() && !sources.contains(main.get()))) {
                 throw failure(main);
             }
             classes.clear();

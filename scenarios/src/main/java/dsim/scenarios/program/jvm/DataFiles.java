@@ -100,7 +100,7 @@ final class DataFiles {
                     search(entry.toPath(), depth + 1);
                 }
             } else if (entry.isFile()
-                    && (isNamed || lists && depth > 0)
+                    && (isNamed || (lists && depth > 0))
                     && !entry.getName().endsWith(".class")) {
                 files.add(entry.toPath());
             }

@@ -136,7 +136,7 @@ final class PythonFiles {
 
     /** A program that lists directories may read files of which it names only the directory or the extension. */
     private boolean isData(List<String> words, int depth) {
-        return dataWords.containsAll(words) || lists && (depth > 0 || dataWords.contains(Iterables.getLast(words)));
+        return dataWords.containsAll(words) || (lists && (depth > 0 || dataWords.contains(Iterables.getLast(words))));
     }
 
     private boolean mayEnter(File directory) {
@@ -178,7 +178,7 @@ final class PythonFiles {
             LITERAL.matcher(text).results().forEach(found -> addText(found.group()));
             importsByName |= IMPORTS_BY_NAME.matcher(text).find();
             leavesDirectory |= LEAVES_DIRECTORY.matcher(text).find()
-                    || text.contains("sys.path") && GOES_UP.matcher(text).find();
+                    || (text.contains("sys.path") && GOES_UP.matcher(text).find());
             lists |= LISTS.matcher(text).find();
         }
     }

@@ -156,7 +156,7 @@ final class MovedDeadlines implements TraceSink {
     private boolean isPlanned(TraceEvent event) {
         long now = event.timeNanos();
         return planned().stream().anyMatch(fault -> fault.from() == now || fault.to() == now)
-                || event.kind() == TraceEvent.Kind.CRASH && lastsUntilPlannedCrash(now);
+                || (event.kind() == TraceEvent.Kind.CRASH && lastsUntilPlannedCrash(now));
     }
 
     /** A planned crash may take over the node of a random crash, without a further event. */
@@ -183,8 +183,8 @@ final class MovedDeadlines implements TraceSink {
             boolean isExpected = events.stream().anyMatch(event -> event <= begin && fault.isInForceAt(event));
             long newFrom = isExpected ? fault.to() : fault.from();
             if (overlaps(fault, newFrom, deadline)
-                    || brokenAt > writtenBegin && hasBroken(fault, newFrom)
-                    || claim.check().definition().has(Trait.TEMPORARY) && fault.to() <= deadline) {
+                    || (brokenAt > writtenBegin && hasBroken(fault, newFrom))
+                    || (claim.check().definition().has(Trait.TEMPORARY) && fault.to() <= deadline)) {
                 return true;
             }
         }

@@ -38,7 +38,7 @@ public record FaultEffects(
         return new FaultEffects(
                 haveMissed,
                 !haveMissed
-                        && (written.chaos().isPresent() && lacksOnlyProgress(result, written.hasStorm())
+                        && ((written.chaos().isPresent() && lacksOnlyProgress(result, written.hasStorm()))
                                 || isPlanLate(result)),
                 mayHideFailure(result),
                 result.ledger().lines().stream()

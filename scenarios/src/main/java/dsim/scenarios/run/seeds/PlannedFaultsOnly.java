@@ -81,7 +81,7 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
                 (!planned.isEmpty() || scenario.hasStorm())
                         && faults.stream()
                                 .allMatch(fault ->
-                                        fault.isRandom() || fault.when().isEmpty() && !fault.mayBeIdle()));
+                                        fault.isRandom() || (fault.when().isEmpty() && !fault.mayBeIdle())));
     }
 
     /**

@@ -74,9 +74,9 @@ final class Faults {
     private static boolean tellsOf(Step step, FaultReport.Line line) {
         long nanos = kindOf(line).effect() == FaultKind.Effect.STARTS_NODES ? endOf(step) : step.atNanos();
         return step.subject().equals(line)
-                || kindOf(line).effect() != FaultKind.Effect.STEPS_CLOCKS
+                || (kindOf(line).effect() != FaultKind.Effect.STEPS_CLOCKS
                         && line.nodes().contains(step.node())
-                        && nanos == beginOf(line);
+                        && nanos == beginOf(line));
     }
 
     private static Step faultAt(long nanos, Object fault) {

@@ -67,8 +67,8 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
     /** Whether the operation certainly had no effect. */
     boolean isRefused() {
         return end.filter(event -> event.subject() instanceof Operation.Failed).isPresent()
-                || begin.subject() instanceof Operation.CompareAndSet
-                        && result().filter("false"::equalsIgnoreCase).isPresent();
+                || (begin.subject() instanceof Operation.CompareAndSet
+                        && result().filter("false"::equalsIgnoreCase).isPresent());
     }
 
     boolean hasSucceeded() {

@@ -134,7 +134,7 @@ final class AnimatedStyles {
         each((position, look, nanos) -> {
             boolean isMark = look.place().isPresent();
             String words = look.state().label();
-            if (words.isEmpty() || !isMark && (!areNodesNamed || words.equals(scene.nodes.get(position)))) {
+            if (words.isEmpty() || (!isMark && (!areNodesNamed || words.equals(scene.nodes.get(position))))) {
                 return "";
             }
             Point2D at = place(position, nanos);

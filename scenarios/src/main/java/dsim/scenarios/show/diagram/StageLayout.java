@@ -76,7 +76,7 @@ final class StageLayout {
         boolean hasGroups = result.scenario().groups().stream().anyMatch(group -> group.size() > 2);
         width += width > 0 ? SYSTEM_GAP : 0;
         List<String> servers =
-                apart(middle, namesOf(group -> group.algorithm().isServer() || hasGroups && isLoneProgram(group)));
+                apart(middle, namesOf(group -> group.algorithm().isServer() || (hasGroups && isLoneProgram(group))));
         column(servers, width);
         width += servers.isEmpty() ? 0 : COLUMN_WIDTH;
         Set<String> others = namesOf(group -> !group.algorithm().isListening());
@@ -109,10 +109,10 @@ final class StageLayout {
                 && result.scenario().groups().stream()
                         .filter(other -> other.algorithm().equals(group.algorithm()))
                         .allMatch(other -> other.equals(group)
-                                || group.runsPrograms()
+                                || (group.runsPrograms()
                                         && !other.program()
                                                 .config()
-                                                .equals(group.program().config()));
+                                                .equals(group.program().config())));
     }
 
     private Set<String> namesOf(Predicate<Group> isWanted) {
@@ -126,7 +126,7 @@ final class StageLayout {
     /** Takes nodes out of the middle, unless they are many, or the middle would be empty. */
     private List<String> apart(List<String> middle, Set<String> wanted) {
         List<String> column = middle.stream().filter(wanted::contains).toList();
-        if (column.size() == middle.size() && turns.isEmpty() || column.size() > COLUMN_MAX) {
+        if ((column.size() == middle.size() && turns.isEmpty()) || column.size() > COLUMN_MAX) {
             return List.of();
         }
         middle.removeAll(column);

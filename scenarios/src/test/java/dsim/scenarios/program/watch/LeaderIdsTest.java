@@ -102,7 +102,7 @@ class LeaderIdsTest {
             Status correct = outcome(ids, arguments, firstCrash, seed, true);
 
             assertTrue(
-                    correct == Status.PASS || correct == Status.VACUOUS && !mustPass, correct + " with seed " + seed);
+                    correct == Status.PASS || (correct == Status.VACUOUS && !mustPass), correct + " with seed " + seed);
             assertNotEquals(Status.PASS, outcome(ids, arguments, firstCrash, seed, false), "seed " + seed);
         }
     }

@@ -159,7 +159,7 @@ class TrueRulesTest {
         /** Whether dsim can place each id: as an address, or as a number that the first election confirms. */
         boolean isPlaced() {
             boolean isNumber = ids == Ids.NUMBERS || ids == Ids.FROM_ZERO;
-            return ids == Ids.PORTS || ids == Ids.ADDRESSES || isNumber && story != Story.OVERLOOKED;
+            return ids == Ids.PORTS || ids == Ids.ADDRESSES || (isNumber && story != Story.OVERLOOKED);
         }
 
         /** If the ids are other nodes' numbers, one correct election prints the same lines as {@link Story#OVERLOOKED}. */

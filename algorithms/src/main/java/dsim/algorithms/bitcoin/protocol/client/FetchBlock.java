@@ -197,7 +197,7 @@ final class FetchBlock implements PeerTask {
         }
         context.emit(new ClientObservation.ChainKnown(connection.peer(), chain.height()));
         boolean isTip = headers.size() < Headers.LIMIT;
-        if (chain.height() > wanted || chain.height() == wanted && isTip) {
+        if (chain.height() > wanted || (chain.height() == wanted && isTip)) {
             requestBlock();
         } else {
             requestHeaders();
@@ -252,7 +252,7 @@ final class FetchBlock implements PeerTask {
         isListed = true;
         context.emit(new ClientObservation.ChainKnown(connection.peer(), chain.height()));
         boolean isTip = hashes.size() < Inv.BLOCKS_LIMIT;
-        if (chain.height() > wanted || chain.height() == wanted && isTip) {
+        if (chain.height() > wanted || (chain.height() == wanted && isTip)) {
             requestBlock();
         } else {
             requestList();

@@ -180,7 +180,7 @@ final class PeerConnection {
     private static boolean isText(ByteString bytes) {
         for (int i = 0; i < bytes.size(); i++) {
             int each = bytes.at(i);
-            if (each < ' ' && each != '\r' && each != '\n' && each != '\t' || each == 0x7f) {
+            if ((each < ' ' && each != '\r' && each != '\n' && each != '\t') || each == 0x7f) {
                 return false;
             }
         }

@@ -106,7 +106,7 @@ final class SubmitBlock implements PeerTask {
     private boolean requiresAnnouncement(Version theirs) {
         String program = theirs.userAgent().toLowerCase(Locale.ROOT);
         return program.contains("bcoin")
-                || program.contains("btcd") && !config.network().hasTrivialWork();
+                || (program.contains("btcd") && !config.network().hasTrivialWork());
     }
 
     private void submit() {

@@ -88,7 +88,7 @@ final class Neighbourhood {
     /** A peer that listens on all interfaces is listed with one of them. */
     boolean isSelf(Address peer) {
         Address self = context.self();
-        return peer.equals(self) || self.host().equals(LabMessage.UNKNOWN_HOST) && peer.port() == self.port();
+        return peer.equals(self) || (self.host().equals(LabMessage.UNKNOWN_HOST) && peer.port() == self.port());
     }
 
     /** Accepts a request for a link. A program that keeps its connection expects no answer. */

@@ -294,7 +294,7 @@ public final class PageCompiler {
 
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            if (!name.endsWith(".class") || name.matches("org/(teavm|threeten)/.*") && !name.equals(INSTANT)) {
+            if (!name.endsWith(".class") || (name.matches("org/(teavm|threeten)/.*") && !name.equals(INSTANT))) {
                 return super.getResources(name);
             }
             Path file = classes.resolve(name);

@@ -93,8 +93,8 @@ final class TypeTableWriter {
                 .flatMap(Set::stream)
                 .distinct()
                 .flatMap(name -> load(name, loader).stream())
-                .filter(type -> (type.isRecord() || type.isSealed()) && isUsable(type)
-                        || Actor.class.isAssignableFrom(type) && !type.isInterface())
+                .filter(type -> ((type.isRecord() || type.isSealed()) && isUsable(type))
+                        || (Actor.class.isAssignableFrom(type) && !type.isInterface()))
                 .forEach(this::add);
         for (int i = 0; i < types.size(); i++) { // describing a type may add others
             descriptions.add(description(types.get(i)));
@@ -138,7 +138,7 @@ final class TypeTableWriter {
     /** Whether a type can serve as a message, a timer, an observation or a set of parameters. */
     private static boolean isUsable(Class<?> type) {
         return isAccepted(type, Schema::of)
-                || type.isRecord() && isAccepted(type, each -> ConfigSchema.of(each.asSubclass(Record.class)));
+                || (type.isRecord() && isAccepted(type, each -> ConfigSchema.of(each.asSubclass(Record.class))));
     }
 
     private static boolean isAccepted(Class<?> type, Consumer<Class<?>> use) {
@@ -259,9 +259,9 @@ final class TypeTableWriter {
         return !Modifier.isFinal(field.getModifiers())
                 || type == BitSet.class
                 || type.isArray()
-                || (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
+                || ((Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
                         && !ImmutableCollection.class.isAssignableFrom(type)
-                        && !ImmutableMap.class.isAssignableFrom(type);
+                        && !ImmutableMap.class.isAssignableFrom(type));
     }
 
     // ---- code

@@ -109,9 +109,9 @@ public final class ActorStates implements TraceSink {
     /** Joins the items of a list. Only a nested list gets brackets. */
     private static String list(Stream<String> items, int depth) {
         String text = items.limit(TEXT_MAX).collect(Collectors.joining(", "));
-if (text.isEmpty()) {
-return "none";
-}
-return depth > 1 ? "(" + text + ")" : text;
+        if (text.isEmpty()) {
+            return "none";
+        }
+        return depth > 1 ? "(" + text + ")" : text;
     }
 }

@@ -141,7 +141,7 @@ public final class ProgramRewriter {
         AbstractInsnNode last = back.getPrevious();
         boolean stores = last.getOpcode() == Opcodes.ISTORE || last.getOpcode() == Opcodes.LSTORE;
         int before = stores ? last.getPrevious().getOpcode() : Opcodes.NOP;
-        return last.getOpcode() == Opcodes.IINC || before >= Opcodes.IADD && before <= Opcodes.LDIV;
+        return last.getOpcode() == Opcodes.IINC || (before >= Opcodes.IADD && before <= Opcodes.LDIV);
     }
 
     /** At the head: before a conditional jump, a thread would nap between a test and the act that depends on it. */
@@ -183,6 +183,6 @@ public final class ProgramRewriter {
         return opcode == Opcodes.PUTFIELD
                 || opcode == Opcodes.PUTSTATIC
                 || opcode == Opcodes.MONITORENTER
-                || opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+                || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE);
     }
 }

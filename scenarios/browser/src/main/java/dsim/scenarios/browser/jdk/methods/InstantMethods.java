@@ -44,14 +44,14 @@ public final class InstantMethods {
 
     /** Nothing, or three, six or nine digits. */
     private static String fraction(int nanos) {
-if (nanos == 0) {
-return "";
-}
-String digits = padded(nanos, 9);
-while (digits.endsWith("000")) {
-digits = digits.substring(0, digits.length() - 3);
-}
-return "." + digits;
+        if (nanos == 0) {
+            return "";
+        }
+        String digits = padded(nanos, 9);
+        while (digits.endsWith("000")) {
+            digits = digits.substring(0, digits.length() - 3);
+        }
+        return "." + digits;
     }
 
     private static String padded(long number, int digits) {

@@ -13,7 +13,7 @@ public final class MathMethods {
         long oneLow = one & LOW;
         long otherHigh = other >> 32;
         long otherLow = other & LOW;
-        long middle = oneHigh * otherLow + (oneLow * otherLow >>> 32);
-        return oneHigh * otherHigh + (middle >> 32) + ((middle & LOW) + oneLow * otherHigh >> 32);
+        long middle = oneHigh * otherLow + ((oneLow * otherLow) >>> 32);
+        return oneHigh * otherHigh + (middle >> 32) + (((middle & LOW) + oneLow * otherHigh) >> 32);
     }
 }

@@ -48,8 +48,9 @@ public final class StringMethods {
                             flags.contains(","),
                             number(directive.group(3), DIGITS),
                             arguments[next++]);
-char filler = flags.contains("0") ? '0' : ' ';
-text.append(flags.contains("-") ? Strings.padEnd(value, width, ' ') : Strings.padStart(value, width, filler));
+            char filler = flags.contains("0") ? '0' : ' ';
+            text.append(
+                    flags.contains("-") ? Strings.padEnd(value, width, ' ') : Strings.padStart(value, width, filler));
         }
         return text.append(format.substring(end)).toString();
     }
@@ -69,14 +70,14 @@ text.append(flags.contains("-") ? Strings.padEnd(value, width, ' ') : Strings.pa
             case "X" -> converted("x", isGrouped, digits, value).toUpperCase(Locale.ROOT);
             case "f", "e" -> {
                 double number = ((Number) value).doubleValue();
-if (Double.isNaN(number) || Double.isInfinite(number)) {
-yield String.valueOf(number);
-}
-yield conversion.equals("f")
-                                ? BigDecimal.valueOf(number)
-                                        .setScale(digits, RoundingMode.HALF_UP)
-                                        .toPlainString()
-                                : scientific(number, digits);
+                if (Double.isNaN(number) || Double.isInfinite(number)) {
+                    yield String.valueOf(number);
+                }
+                yield conversion.equals("f")
+                        ? BigDecimal.valueOf(number)
+                                .setScale(digits, RoundingMode.HALF_UP)
+                                .toPlainString()
+                        : scientific(number, digits);
             }
             default -> throw new IllegalArgumentException("unknown conversion " + conversion);
         };
