@@ -61,6 +61,7 @@ class StoredFilesTest {
     private static final String NINETEENTH = "0.18.0";
     private static final String TWENTIETH = "0.19.0";
     private static final String TWENTY_FIRST = "0.20.0";
+    private static final String TWENTY_SECOND = "0.21.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     /** The files of each release that replay as identical, and need no program. */
@@ -171,6 +172,7 @@ class StoredFilesTest {
                     .putAll(NINETEENTH, "three", "three/events.jsonl", "berkeley-times", "chord-ids", "shortened")
                     .putAll(TWENTIETH, "three", "three/events.jsonl", "split-brain")
                     .putAll(TWENTY_FIRST, "three", "three/events.jsonl", "three.html", "late-listed-node")
+                    .putAll(TWENTY_SECOND, "three", "three/events.jsonl", "three.html", "unix-times")
                     .build();
 
     @TempDir
@@ -402,6 +404,16 @@ class StoredFilesTest {
         assertEquals(2, report.at("/metrics/overlay.edges/value").asInt());
     }
 
+    /** Its rule makes the sender of a padded word the leader. The same record of 0.20.0 lacks that observation. */
+    @Test
+    void keepTheRuleOfAPaddedWord() {
+        PythonLab.assumePython();
+
+        Shell.in(provide(TWENTY_SECOND))
+                .run("replay", "padded-rule", "--run-programs")
+                .assertSays(ExitCode.OK, "identical: ");
+    }
+
     /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
     private JsonNode identicalReplay(String release, String... arguments) {
         Shell.Said said = Shell.in(provide(release))
@@ -468,7 +480,8 @@ class StoredFilesTest {
                 EIGHTEENTH,
                 NINETEENTH,
                 TWENTIETH,
-                TWENTY_FIRST
+                TWENTY_FIRST,
+                TWENTY_SECOND
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -497,7 +510,8 @@ class StoredFilesTest {
                 EIGHTEENTH,
                 NINETEENTH,
                 TWENTIETH,
-                TWENTY_FIRST
+                TWENTY_FIRST,
+                TWENTY_SECOND
             })
     void includeAJournalThatOpens(String release) {
         run("replay", release + "/journal.jsonl")
