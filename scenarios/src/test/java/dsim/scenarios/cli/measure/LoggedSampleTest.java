@@ -227,7 +227,7 @@ class LoggedSampleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1~1~2~2~5, true", "1~1~2~2~4, false", "degree~1~1~2~2~5, false"})
+    @CsvSource({"1~1~2~2~5, true", "1~1~2~2~4, false", "degree~1~1~2~2~5, false", "degree~1~2~3~5~9, true"})
     void warnsOfADegreeThatNoPeerCanHave(String text, boolean isDoubtful) throws IOException {
         write(text);
 
