@@ -63,14 +63,11 @@ class AlphaCertaintyTest {
     }
 
     @Test
-    void showsTheExactLawInBothChartsBySizeButNotInTheirJson() throws IOException {
+    void showsTheExactLawInTheChartBySizeButNotInJson() throws IOException {
         measure("--rules preferential --attractiveness 0 --sizes 12,1001 --seeds 1..5 --html a.html");
 
         String page = Files.readString(directory.resolve("a.html"));
-        for (int chart :
-                List.of(page.indexOf("<svg"), page.indexOf("<svg", page.indexOf("More charts and tables</summary>")))) {
-            assertTrue(page.substring(chart, page.indexOf("</svg>", chart)).contains("exact law"));
-        }
+        assertTrue(page.substring(page.indexOf("<svg"), page.indexOf("</svg>")).contains("exact law"));
         assertEquals(
                 List.of("claim for top-half", "preferential, a = 0"),
                 new ObjectMapper()
