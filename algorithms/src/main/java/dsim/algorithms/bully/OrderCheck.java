@@ -51,7 +51,7 @@ final class OrderCheck {
 
     /** Whether to handle a message. */
     boolean admits(Address from, BullyMessage message) {
-        if (context.processBase() == 0 || electorate.at(from).isEmpty()) {
+        if (!context.adaptsToOtherProcesses() || electorate.at(from).isEmpty()) {
             return true;
         }
         if (message instanceof Election) {

@@ -38,7 +38,7 @@ final class OrderGreetings {
     }
 
     void onAck(Address from, Ack ack) {
-        if (ack.lap().number() < 0 && context.processBase() > 0) {
+        if (ack.lap().number() < 0 && context.adaptsToOtherProcesses()) {
             opposite.onEvidence(from, ack.lap().number() == own.number());
         }
     }

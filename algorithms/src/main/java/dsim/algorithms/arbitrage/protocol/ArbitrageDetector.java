@@ -118,7 +118,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
             session.get().connect();
         } else {
             subscribe(Reason.FIRST);
-            if (context.processBase() > 0 && config.feed().isPresent()) {
+            if (context.adaptsToOtherProcesses() && config.feed().isPresent()) {
                 context.setTimer(Timer.ASK_AGAIN, ASK_AGAIN_AFTER);
             }
         }

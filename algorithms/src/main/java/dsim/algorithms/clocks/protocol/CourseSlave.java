@@ -127,7 +127,7 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
     public void onDisconnect(Address master, DisconnectReason why) {
         context.cancelTimer(Timer.REPORT);
         context.emit(new MasterDisconnected(master, DisconnectCause.describe(why, context.disconnectCause())));
-        if (context.processBase() > 0) {
+        if (context.adaptsToOtherProcesses()) {
             context.setTimer(Timer.RECONNECT, config.every());
         }
     }

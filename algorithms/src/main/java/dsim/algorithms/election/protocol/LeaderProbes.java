@@ -109,7 +109,7 @@ public final class LeaderProbes<M, T> {
      * hold an election.
      */
     private boolean hasForgottenThatItLeads(Address prober) {
-        return context.processBase() > 0
+        return context.adaptsToOtherProcesses()
                 && !leader.id().equals(assumed)
                 && probed().stream().anyMatch(member -> member.address().equals(prober));
     }

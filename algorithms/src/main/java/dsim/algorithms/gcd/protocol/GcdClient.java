@@ -139,7 +139,7 @@ public final class GcdClient implements Actor<GroupMessage, GcdClient.Timer> {
         context.cancelTimer(new Timer.GcdTimeout());
         context.close(gcd);
         context.emit(new GcdUnreachable(why));
-        if (context.processBase() > 0) {
+        if (context.adaptsToOtherProcesses()) {
             context.setTimer(new Timer.NextCall(), CALL_AGAIN_AFTER);
         } else {
             isListed = true;

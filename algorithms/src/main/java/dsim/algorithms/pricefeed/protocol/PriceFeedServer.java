@@ -130,7 +130,8 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
      */
     private boolean isRestart(Duration pause) {
         return config.repeatAfter().filter(least -> pause.compareTo(least) > 0).isPresent()
-                || (context.processBase() > 0 && Math.round(pause.toMillis() / 1000.0) == NEWCOMER_PAUSE_SECONDS);
+                || (context.adaptsToOtherProcesses()
+                        && Math.round(pause.toMillis() / 1000.0) == NEWCOMER_PAUSE_SECONDS);
     }
 
     /** All loopback addresses are the same host. */

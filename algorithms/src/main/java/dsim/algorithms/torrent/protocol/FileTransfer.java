@@ -73,7 +73,7 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
 
     @Override
     public void onDisconnect(Address peer, DisconnectReason why) {
-        if (context.processBase() > 0 && peer.equals(config.server()) && received < requested) {
+        if (context.adaptsToOtherProcesses() && peer.equals(config.server()) && received < requested) {
             requested = received;
             context.setTimer(Timer.CALL_AGAIN, CALL_AGAIN_AFTER);
         }

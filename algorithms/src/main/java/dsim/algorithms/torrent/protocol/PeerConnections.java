@@ -78,7 +78,7 @@ final class PeerConnections {
     void drawPeerId() {
         // Every process has the same seed, but its neighbours may still hold a connection with the id of an earlier
         // process.
-        Rng random = context.random(context.processBase() == 0 ? "peer id" : "peer id " + context.processBase());
+        Rng random = context.random(context.adaptsToOtherProcesses() ? "peer id " + context.processBase() : "peer id");
         StringBuilder id = new StringBuilder(ID_PREFIX);
         while (id.length() < ID_LENGTH) {
             id.append((char) ('a' + random.below(26)));

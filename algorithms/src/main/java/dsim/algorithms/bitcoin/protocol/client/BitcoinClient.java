@@ -137,7 +137,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.
         PeerConnection open = connect(peer);
         open.open(new FetchBlock(context, config, open, this::onFetched, (failure, sentence) -> {
             context.emit(new ClientObservation.PeerFailed(peer, failure, sentence));
-            if (context.processBase() > 0
+            if (context.adaptsToOtherProcesses()
                     && failure == Failure.REFUSED
                     && config.peers().size() == 1) {
                 context.setTimer(new Redial(peer), REDIAL_AFTER);
