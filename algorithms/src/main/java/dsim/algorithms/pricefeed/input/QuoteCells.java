@@ -17,6 +17,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,8 @@ final class QuoteCells {
 
     /** ISO 4217's code for "no currency". It stands for the currency of a bank whose table does not name it. */
     static final Currency HOME = Currency.of("XXX");
+
+    private static final Comparator<Quote> BY_TIME = Comparator.comparingLong(Quote::micros);
 
     private static final Pattern NAME = Pattern.compile("[0-9]*[A-Za-z]");
 
@@ -275,7 +278,7 @@ final class QuoteCells {
      */
     QuoteTable table(boolean isPlain, String summary) {
         if (hasDates) {
-            quotes.sort(Comparator.comparingLong(Quote::micros));
+            quotes.sort(BY_TIME);
         }
         ImmutableList.Builder<QuoteScript.Row> rows = ImmutableList.builder();
         long latest = 0;
@@ -284,11 +287,12 @@ final class QuoteCells {
             rows.add(new QuoteScript.Row(latest, quote));
         }
         QuoteScript script = new QuoteScript(rows.build());
-        QuoteScript sorted = script.sortedByUnixTimes();
+        boolean needsSorting = script.needsSorting();
+        Quote first = needsSorting ? Collections.min(quotes, BY_TIME) : quotes.get(0);
         return new QuoteTable(
                 script,
-                hasDates || script.hasUnixTimes() ? sorted.rows().get(0).arrivesMicros() : 0,
-                summary + (hasDates || !sorted.equals(script) ? "; in the order of their dates" : ""),
+                hasDates || script.hasUnixTimes() ? first.micros() : 0,
+                summary + (hasDates || needsSorting ? "; in the order of their dates" : ""),
                 isPlain);
     }
 }

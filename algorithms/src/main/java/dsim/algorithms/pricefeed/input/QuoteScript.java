@@ -51,13 +51,21 @@ public record QuoteScript(ImmutableList<Row> rows) {
      * Other times keep their order, and so does the log of a feed with late quotes.
      */
     public QuoteScript sortedByUnixTimes() {
-        if (!hasUnixTimes() || hasLateQuotes()) {
+        if (!needsSorting()) {
             return this;
         }
         return new QuoteScript(rows.stream()
                 .map(row -> new Row(row.quote().micros(), row.quote()))
                 .sorted(Comparator.comparingLong(Row::arrivesMicros))
                 .collect(ImmutableList.toImmutableList()));
+    }
+
+    /** Whether {@link #sortedByUnixTimes} changes the order. */
+    boolean needsSorting() {
+        return hasUnixTimes()
+                && !hasLateQuotes()
+                && rows.stream()
+                        .anyMatch(row -> row.arrivesMicros() != row.quote().micros());
     }
 
     boolean hasUnixTimes() {
