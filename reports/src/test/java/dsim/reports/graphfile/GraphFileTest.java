@@ -38,6 +38,8 @@ class GraphFileTest {
                 "Creator \"x\"~graph~[ node [ id 99999999999 w 1.0E-05 ] edge [ source 99999999999 target \"b\" ]"
                         + " edge [ source 99999999999 target 3 ] edge [ source 4 target 99999999999 ] ]",
                 "// a star~digraph G { b [label=<<i>b</i>>]; c; \"a\":n -> {b c} [w=-1.5]; d -> a }",
+                "digraph G { a -> {b, c,~d} }",
+                "graph { {rank=same; b, c} {b:n, \"c\"} -- a [w=1, x=2]; a -- subgraph s {\"d, e\"} }",
                 "digraph G {~graph [~]~a -> b; a -> c; a -> d }",
                 "c a star~~p edge 4 3~e 1 2~ e 1 3~e 4 1",
                 "%%MatrixMarket matrix coordinate real symmetric~4 4 4~2 1 0.5~3 1 1~4 1 2~4 4 1",
@@ -105,6 +107,7 @@ class GraphFileTest {
                 "*Vertices 2~*Edges~~1 3 | false | line 4: an edge from 1 to 3",
                 "*Vertices 2000000000~*Edges | false | at most",
                 "p edge 3 1~c~e 1 x | false | line 3",
+                "graph {~a -- {b, c}~a -- d, e~} | false | invalid DOT in line 3",
                 "graph {~a -- b~a -- ;~} | false | invalid DOT in line 3",
                 "<graphml><graph/></graphml> | false | no edges",
                 "p edge 4 3~e 1 2~e 1 3 | false | line 1: 3 edges are declared, but the file has 2",
