@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.document.Answer;
 import dsim.document.Status;
+import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.ProgramLab;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +60,23 @@ class FinishedElectionIT {
         assertThat(checked.outcome()).isEqualTo(verdict);
         assertThat(parts(answer, "(\\w+) wins .*")).isEqualTo(winner == null ? List.of() : List.of(winner));
         assertThat(parts(answer, ".*no node leads for (\\S+ s).*")).isEqualTo(gap == null ? List.of() : List.of(gap));
+    }
+
+    @Test
+    void claimsNoAgreementIfAProgramGivesUp() throws IOException {
+        ProgramLab lab = new ProgramLab(directory)
+                .with("winner.py", "print('Id is 2'); print('Leader is 2')")
+                .with("loser.py", "raise SystemExit('nobody was announced')");
+        String watch = "watch: [{line: 'Leader is (\\d+)', leader: $1}, {line: 'Id is (\\d+)', id: $1}]";
+
+        RunResult run = lab.run("nodes:\n  p1: {python: loser.py, " + watch + "}\n  p2: {python: winner.py, " + watch
+                        + "}\nexpect: [{finally: leader-agreed}]")
+                .result();
+
+        assertThat(run.outcome()).isNotEqualTo(Status.PASS);
+        assertThat(JsonPrinter.print(new RunReport(run).document()))
+                .contains("p2 wins", "with status 0")
+                .doesNotContain("in agreement", "all programs");
     }
 
     private static List<String> parts(List<String> sentences, String pattern) {
