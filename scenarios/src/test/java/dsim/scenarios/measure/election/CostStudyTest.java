@@ -110,6 +110,25 @@ class CostStudyTest {
         assertEquals(List.of(20), column(study("bully-leader-crash --sizes 4"), "messages"));
     }
 
+    /** Bully's worst case for 4 nodes is 20 messages. With either loss, some run exceeds it. */
+    @ParameterizedTest
+    @CsvSource({"5%, false", "30%, true"})
+    void keepsTheCountingRulesForTheWholeReport(String loss, boolean isMedianAbove) {
+        String arguments = "bully-leader-crash --sizes 4 --seeds 1..5 --loss " + loss;
+
+        JsonNode report = study(arguments);
+        String brief = Shell.in(directory)
+                .run(("measure elections --brief " + arguments).split(" ", -1))
+                .out();
+
+        assertTrue(column(report, "messagesMax").get(0) > 20);
+        assertEquals(isMedianAbove, column(report, "messages").get(0) > 20);
+        assertEquals(isMedianAbove, brief.contains("can exceed"), brief);
+        assertFalse(brief.contains("The count and the time"), brief);
+        String answer = report.get("answer").toString();
+        assertTrue(answer.contains("can exceed") && answer.contains("The count and the time"), answer);
+    }
+
     @Test
     void leavesOutALatecomerAfterTheAgreement() {
         String late = "bully-leader-crash --loss 0% --sizes 5 --seeds 1 --set nodes.p.start.p1=";
