@@ -97,6 +97,20 @@ class ArbitrageCommandsIT {
     }
 
     @Test
+    void tellTheEndOfACycleInTheLogButNotInTheShortForm() throws Exception {
+        try (DatagramSocket feed = socket();
+                Running detector = detector(feed, " --clock feed --brief --log-file a.log")) {
+            publish(feed, CAPTURED);
+
+            Shell.Said said = detector.records(directory.resolve("a.log"), "reports the end")
+                    .stop();
+
+            said.assertSays(ExitCode.OK, FOUND);
+            assertFalse(said.out().contains("reports the end"), said.out());
+        }
+    }
+
+    @Test
     void acceptQuotesThatAreNewByTheClockOfThisMachine() throws Exception {
         try (DatagramSocket feed = socket();
                 Running detector = detector(feed, " --max-age " + Running.PATIENCE)) {

@@ -1,5 +1,6 @@
 package dsim.scenarios.live;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -107,6 +108,22 @@ class LiveBullyIT {
                     "At the end, the leader is 300/3000000, a member of another program.");
             assertTrue(said.out().matches("(?s).*\\nTimeline\\n[^\\n]*\\n[ 0-9.]+ 300/3000000\\n.*"), said.out());
             assertFalse(said.out().contains("PASS") || said.out().contains("ELECTION to 127.0.0.1"), said.out());
+        }
+    }
+
+    /** In this dialect, a winner sends its announcement in two formats. */
+    @Test
+    void namesEachReceiverAndItsSeedOnce() {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--dialect", "f24");
+                Running other = shell.start(member(gcd.port(), "20,1234567", "--dialect", "f24"))) {
+            other.prints("is the new coordinator");
+
+            Shell.Said said = shell.runUntil(
+                    "sends COORDINATOR",
+                    member(gcd.port(), "300,3000000", "--dialect", "f24", "--seed", "987654321", "--brief"));
+
+            assertThat(said.out()).contains("sends COORDINATOR to 20/1234567\n").containsOnlyOnce("987654321");
         }
     }
 

@@ -109,7 +109,10 @@ public final class LiveRunReport {
                 .diagram(diagram)
                 .wallMillis(wallMillis)
                 .document();
-        Document report = own.map(it -> world == RunReport.World.LIVE ? it : withRun(it, ofRun))
+        // Unlike the report of a run, a command's own report has no seed in its title.
+        Fact seed = new Fact("", "seed", result.run().scenario().seed().toString());
+        Document report = own.map(
+                        it -> world == RunReport.World.LIVE ? it.with(Facts.topLevel(seed)) : withRun(it, ofRun))
                 .orElse(ofRun);
         report = plan.namingLeftOutFaults(report, result.run().scenario());
         if (result.isolation().isPresent() && !isTruncated) {
