@@ -33,7 +33,7 @@ public record Axis(String label, boolean isLog, OptionalDouble from, OptionalDou
         return new Axis(label, true, OptionalDouble.empty(), OptionalDouble.empty());
     }
 
-    /** Returns this axis, extended to show at least this range. */
+    /** Returns this axis, extended to show at least this range. A logarithmic axis gets a tick at {@code high}. */
     public Axis holding(double low, double high) {
         return new Axis(label, isLog, OptionalDouble.of(low), OptionalDouble.of(high));
     }

@@ -66,7 +66,7 @@ final class Legend {
                 symbol.draw(index, x, baseline - 4.5);
                 List<String> lines = names.get(index);
                 for (int i = 0; i < lines.size(); i++) {
-                    svg.words("", x + SYMBOL + 8, baseline + i * ROW, "start", lines.get(i));
+                    svg.words(Pen.TEXT, x + SYMBOL + 8, baseline + i * ROW, "start", lines.get(i));
                 }
                 x += width(index);
             }

@@ -3,11 +3,12 @@ package dsim.reports.chart;
 /**
  * The style of a series: colour, dash pattern and mark. Six styles are repeated cyclically.
  *
- * @param colour a CSS variable
  * @param dash the dash pattern in the syntax of SVG; {@code none} for solid lines
  * @param outline the outline of a mark, centred at 0, 0, as an SVG path
  */
-record Look(String colour, String dash, String outline) {
+record Look(Colour colour, String dash, String outline) {
+
+    private static final Colour[] COLOURS = {Colour.C0, Colour.C1, Colour.C2, Colour.C3, Colour.C4, Colour.C5};
 
     private static final String[] DASHES = {"none", "8 4", "2 3", "10 3 2 3", "5 2", "1 4"};
 
@@ -23,27 +24,27 @@ record Look(String colour, String dash, String outline) {
     /** The style of the series with an index, from 0. */
     static Look of(int index) {
         int turn = Math.floorMod(index, OUTLINES.length);
-        return new Look("var(--c" + turn + ")", DASHES[turn], OUTLINES[turn]);
+        return new Look(COLOURS[turn], DASHES[turn], OUTLINES[turn]);
     }
 
     /** Draws a line. */
-    void path(Svg svg, String kind, String path) {
-        svg.element("path", "class", kind, "d", path, "style", "stroke:" + colour + ";stroke-dasharray:" + dash);
+    void path(Svg svg, Pen pen, String path) {
+        svg.element("path", "class", pen, "d", path, "stroke", colour, "stroke-dasharray", dash);
     }
 
     /** Draws marks. For each, the path has a move to its position and the outline. */
     void marks(Svg svg, String path) {
-        svg.element("path", "class", "mark", "d", path, "style", "stroke:" + colour);
+        svg.element("path", "class", Pen.MARK, "d", path, "stroke", colour);
     }
 
     /** Draws whiskers as solid lines. */
     void whiskers(Svg svg, String path) {
-        svg.element("path", "class", "line", "d", path, "style", "stroke:" + colour);
+        svg.element("path", "class", Pen.LINE, "d", path, "stroke", colour);
     }
 
     /** Fills an area. */
     void area(Svg svg, String path, double opacity) {
-        svg.element("path", "d", path, "style", "fill:" + colour + ";fill-opacity:" + Svg.number(opacity));
+        svg.element("path", "d", path, "fill", colour, "fill-opacity", opacity);
     }
 
     /** Fills a rectangle. */

@@ -22,7 +22,7 @@ final class TextWidth {
                 width += 0.36;
             } else if ("frt()[]{}/-".indexOf(c) >= 0) {
                 width += 0.45;
-            } else if ("mwMW@%—".indexOf(c) >= 0) {
+            } else if ("mwMW@%—…".indexOf(c) >= 0) {
                 width += 0.98;
             } else if (Character.isUpperCase(c) || c > 0x2e80) {
                 width += 0.76;
@@ -31,6 +31,15 @@ final class TextWidth {
             }
         }
         return width * size;
+    }
+
+    /** Makes a text fit a width, by replacing its middle with an ellipsis. Names often differ only at their ends. */
+    static String shortened(String words, double size, double widthMax) {
+        String shown = words;
+        for (int kept = words.length() / 2; kept > 0 && of(shown, size) > widthMax; kept--) {
+            shown = words.substring(0, kept) + "…" + words.substring(words.length() - kept);
+        }
+        return shown;
     }
 
     /** Wraps a text into lines of a maximum width. Longer words are not broken. */

@@ -5,6 +5,7 @@ import dsim.document.Axis;
 import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -20,6 +21,10 @@ import java.util.List;
 record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelled, ImmutableList<Double> small) {
 
     private static final int LABELS_MAX = 8;
+
+    /** The share of an axis that a label needs. */
+    private static final double LABEL_SHARE = 0.06;
+
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
     record Tick(double value, String label) {}
@@ -34,7 +39,20 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
         double most = shown.length == 0 ? StrictMath.max(1, least) : shown[shown.length - 1];
         double low = StrictMath.min(least, axis.from().orElse(least));
         double high = StrictMath.max(most, axis.to().orElse(most));
-        return axis.isLog() ? logarithmic(low, high) : linear(low, high);
+        if (!axis.isLog()) {
+            return linear(low, high);
+        }
+        Ticks ticks = logarithmic(low, high);
+        return axis.to().isPresent() ? ticks.with(axis.to().getAsDouble()) : ticks;
+    }
+
+    /** Adds a tick for a value that the axis was asked to hold. Its label replaces the labels that it would touch. */
+    private Ticks with(double value) {
+        List<Tick> ticks = new ArrayList<>(labelled);
+        ticks.removeIf(tick -> StrictMath.abs(share(tick.value()) - share(value)) < LABEL_SHARE);
+        ticks.add(new Tick(value, Numbers.significant(value, 3)));
+        ticks.sort(Comparator.comparingDouble(Tick::value));
+        return new Ticks(isLog, low, high, ImmutableList.copyOf(ticks), small);
     }
 
     private static boolean isShown(boolean isLog, double value) {

@@ -240,7 +240,7 @@ class ChartTest {
         NodeList paths = svg.getElementsByTagName("path");
         for (int i = 0; i < paths.getLength(); i++) {
             Element path = (Element) paths.item(i);
-            if (path.getAttribute("style").contains("fill-opacity")) {
+            if (path.hasAttribute("fill-opacity")) {
                 bars.add(points(path.getAttribute("d").replaceFirst("h.*", "")).get(0));
             }
         }

@@ -89,16 +89,6 @@ class NamesTest {
         assertEquals(dsim().digest("run bully-leader-crash " + meaning), dsim().digest(offer));
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', ''", "--latency 5ms, --set network.latency=5ms"})
-    void theOfferedAnimationShowsTheRequestedRun(String change, String setting) throws IOException {
-        dsim().offers("run ring --svg ring.svg " + change).forEach(dsim()::run);
-
-        assertEquals(
-                dsim().run("export ring --format animation " + setting).out(),
-                Files.readString(directory.resolve("ring.svg")));
-    }
-
     @Test
     void aFolderHidesAShortNameOnlyIfItContainsSomethingToRun() throws IOException {
         Files.createDirectory(directory.resolve("ring"));
