@@ -208,8 +208,8 @@ public final class ReplaySession implements Closeable {
 
     private void narrateUntil(long nanos) throws IOException {
         if (story.isAsked() && !files.isJson()) {
-            watchers.add(
-                    story.focus(narration.begin(scenario), scenario, console).until(nanos));
+            watchers.add(story.focus(narration.begin(scenario), scenario, console)
+                    .leavingOut(event -> event.timeNanos() > nanos));
         }
     }
 
