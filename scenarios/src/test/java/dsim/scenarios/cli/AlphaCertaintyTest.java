@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.document.Numbers;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +60,8 @@ class AlphaCertaintyTest {
         }
         assertTrue(rows.at("/3/alphaLaw").isNull());
         List<String> csv = Files.readAllLines(directory.resolve("a.csv"));
-        assertTrue(csv.get(1).matches(".*(,[\\d.]+){2},yes(,[\\d.]+){3}"), csv.get(1));
-        assertTrue(csv.get(4).endsWith(",no,,,"), csv.get(4));
+        assertTrue(csv.get(1).matches(".*(,[\\d.]+){2},yes((,[\\d.]+){3})\\2"), csv.get(1));
+        assertTrue(csv.get(4).matches(".*,no,,,(,[\\d.]+){3}"), csv.get(4));
     }
 
     @Test
@@ -74,6 +76,33 @@ class AlphaCertaintyTest {
                         .readTree(directory.resolve("a.json"))
                         .at("/alpha/series")
                         .findValuesAsString("name"));
+    }
+
+    /** With 4 peers, preferential attachment has no exact law, so its cell is a dash. */
+    @Test
+    void theShownAlphaEqualsTheTableOfTheShortAnswer() {
+        String study = "--rules top-half,uniform,preferential --attractiveness 0 --sizes 4,12,100 --seeds 1..5";
+
+        List<String> cells = measure(study + " --brief --md")
+                .lines()
+                .filter(line -> line.matches("\\| *(top-half|uniform|preferential).*"))
+                .flatMap(line -> Stream.of(line.split("\\|", -1)).skip(2).limit(3))
+                .map(String::strip)
+                .toList();
+        List<String> shown = new ObjectMapper()
+                .readTree(measure(study + " --json")).get("overlays").findValues("alphaShown").stream()
+                        .map(alpha -> alpha.isNull() ? "–" : Numbers.fixed(alpha.asDouble(), 2))
+                        .toList();
+
+        assertEquals(9, cells.size());
+        assertEquals(cells, shown);
+    }
+
+    @Test
+    void callsAMissingFileMissing() {
+        Shell.Said said = Shell.in(directory).run("measure", "alpha", "--sizes", "21", "--md", "table.md");
+
+        assertEquals(Shell.in(directory).run("measure", "alpha", "table.md"), said);
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithms.gossip.study.QuotedAlpha.Conclusion;
 import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
@@ -53,7 +52,7 @@ class ConclusionTest {
         QuotedAlpha alpha = quoted(voters, middle, OptionalDouble.empty(), Optional.empty());
 
         assertEquals(expected, alpha.conclusion());
-        assertEquals(Optional.ofNullable(passed), alpha.passed("/"));
+        assertEquals(Optional.ofNullable(passed), alpha.evidence().passed("/"));
     }
 
     @Test
@@ -66,6 +65,7 @@ class ConclusionTest {
     @ParameterizedTest
     @CsvSource({
         "LINEAR, rrrrr, POWER_LAW,",
+        "PROBABLY_LINEAR, rrrrr, PROBABLY,",
         "NONE, sssss, NO_PREFERENCE,",
         "NONE, yyyyy, POWER_LAW, 5/5",
         "GROWING, yyyyy, GROWING,",
@@ -82,7 +82,25 @@ class ConclusionTest {
         QuotedAlpha alpha = quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference));
 
         assertEquals(expected, alpha.conclusion());
-        assertEquals(Optional.ofNullable(passed), alpha.passed("/"));
+        assertEquals(Optional.ofNullable(passed), alpha.evidence().passed("/"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LINEAR, sssss, AT_MOST",
+        "PROBABLY_LINEAR, sssss, PROBABLY",
+        "NONE, sssss, DRAWN_LINKS",
+        "NONE, yyyyy, POWER_LAW",
+        "TOO_FEW, rrrrr, DRAWN_LINKS",
+        "GROWING, sssss, GROWING"
+    })
+    void allowsForAPowerLawInTheNumbersOfLinks(Preference.Kind kind, String voters, Conclusion expected) {
+        Choices choices = SimulatedRule.BY_DEGREE_PARETO_LINKS.choices(5, 50, new Random(1));
+        Preference preference = new Preference(kind, choices, Optional.of(new ChoiceFit(choices)));
+
+        QuotedAlpha alpha = quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference));
+
+        assertEquals(expected, alpha.conclusion());
     }
 
     private static QuotedAlpha quoted(

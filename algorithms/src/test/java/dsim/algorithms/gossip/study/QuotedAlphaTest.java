@@ -57,7 +57,7 @@ class QuotedAlphaTest {
                 .map(degrees -> OverlayFits.of(List.of(degrees), OverlayFits.Shape.OPEN, plan, true))
                 .map(fits ->
                         new QuotedAlpha("file", fits, false, OptionalDouble.empty(), Optional.empty()).conclusion())
-                .filter(QuotedAlpha.Conclusion.EXPONENTIAL::equals)
+                .filter(Conclusion.EXPONENTIAL::equals)
                 .count();
     }
 

@@ -60,7 +60,7 @@ class RandomGrowthTest {
                     ImmutableIntArray.copyOf(IntStream.range(0, 300).map(known::degree)),
                     new RandomGrowth(rule, 300, rng(seed)).degrees(Optional.of(choices)),
                     "seed " + seed);
-            assertEquals(new ChoiceFit(joins.choices().orElseThrow()).t(), new ChoiceFit(choices).t(), 1e-6);
+            assertEquals(new ChoiceFit(joins.choices().orElseThrow().pooled()).t(), new ChoiceFit(choices).t(), 1e-6);
         }
     }
 

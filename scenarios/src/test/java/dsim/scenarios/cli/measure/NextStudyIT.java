@@ -1,0 +1,127 @@
+package dsim.scenarios.cli.measure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What {@code measure alpha} advises for a student's programs. A server draws two neighbours in proportion to their degrees. */
+class NextStudyIT {
+
+    private static final String SERVER = """
+        import random
+        own = socket.socket(type=socket.SOCK_DGRAM)
+        own.bind(("127.0.0.1", 5000))
+        ends = []
+        while True:
+            newcomer, sender = own.recvfrom(99)
+            chosen = set()
+            while len(chosen) < min(2, len(set(ends))):
+                chosen.add(random.choice(ends))
+            ends += sorted(chosen) + [newcomer] * max(1, len(chosen))
+            own.sendto(b" ".join(sorted(chosen)), sender)
+        """;
+
+    private PythonLab lab;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        PythonLab.assumePython();
+        lab = new PythonLab(directory);
+    }
+
+    @Test
+    @Tag("proof")
+    void oneCommandTurnsASmallStudyWithSlowJoinsAndACrashIntoAYes() throws IOException {
+        peers("time.sleep(2)", "");
+
+        JsonNode second = pasted(study("s.yaml --seeds 1..2 --crash p2@8s"));
+
+        assertEquals(50, second.at("/overlays/0/peers").asInt());
+        assertEquals(5, second.at("/overlays/0/overlays").asInt());
+        assertEquals(3, second.at("/overlays/0/alphaShown").asDouble(), 0.6);
+        assertEquals("yes", second.at("/overlays/0/verdictQuoted").asString());
+        assertEquals(List.of(), next(second));
+    }
+
+    @Test
+    @Tag("proof")
+    void peersThatChangeTheirLinksForEverGetTheAdviceOnlyOnce() throws IOException {
+        peers("time.sleep(1)", "while True: time.sleep(5); print('add', random.randint(1, 12))");
+
+        JsonNode second = pasted(study("s.yaml --seeds 1..2"));
+
+        assertEquals(List.of(), next(second));
+    }
+
+    @Test
+    void theStartsAreNotBlamedIfThePeersWaitForTheLastOne() throws IOException {
+        peers("time.sleep(0.1 * (12 - n))", "");
+
+        assertEquals(List.of(), next(study("s.yaml --seeds 1..2")));
+    }
+
+    @Test
+    void peersWithoutLinksGetNeitherAnAlphaNorACommand() throws IOException {
+        peers("if n > 5: time.sleep(999)", "");
+
+        JsonNode study = study("s.yaml --seeds 1..2");
+
+        assertTrue(study.at("/overlays/0/alphaShown").isNull());
+        assertFalse(study.at("/overlays/0/alphaQuoted").isNull());
+        assertEquals("untested", study.at("/overlays/0/verdictQuoted").asString());
+        assertEquals(List.of(), next(study));
+    }
+
+    private void peers(String beforeLinks, String afterLinks) throws IOException {
+        lab.write("server.py", SERVER);
+        lab.write("peer.py", """
+            import random
+            n = int(sys.argv[1])
+            own = socket.socket(type=socket.SOCK_DGRAM)
+            own.sendto(b"%%d" %% n, ("127.0.0.1", 5000))
+            neighbours = own.recv(99).decode().split()
+            %s
+            for other in neighbours: print('add', 'p' + other)
+            %s
+            time.sleep(999)
+            """.formatted(beforeLinks, afterLinks));
+        lab.write("s.yaml", """
+            stop: {at: 9s}
+            nodes:
+              server: {python: server.py}
+              p:
+                python: "peer.py {n}"
+                count: 12
+                start: {at: 1s, every: 100ms}
+                watch: [{line: '^add (.*)', link: $1}]
+            """);
+    }
+
+    private JsonNode study(String arguments) {
+        Shell.Said said = lab.dsim("measure alpha " + arguments + " --bootstrap 0 --json");
+        assertEquals(ExitCode.OK, said.exitCode(), said.err());
+        return JsonMapper.shared().readTree(said.out());
+    }
+
+    private JsonNode pasted(JsonNode study) {
+        String command = next(study).get(0).replace("'", "").replace(" --bootstrap 0", "");
+        return study(command.substring(command.indexOf("s.yaml")));
+    }
+
+    private static List<String> next(JsonNode study) {
+        return study.path("next").valueStream().map(JsonNode::asString).toList();
+    }
+}
