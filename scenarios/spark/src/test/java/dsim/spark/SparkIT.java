@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.algorithm.AlgorithmProvider;
 import java.io.BufferedReader;
+import dsim.scenarios.testkit.Journals;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -97,18 +98,12 @@ class SparkIT {
         String expected = text(here);
 
         Process there = sweep("there", longRuns, "--on", master);
-        try (BufferedReader err = there.errorReader(StandardCharsets.UTF_8)) {
-            String line = err.readLine();
-            while (!line.endsWith(" of 400 runs")) { // it may have to wait for the workers
-                line = err.readLine();
-            }
-            Process worker = daemons.get(1);
-            worker.descendants().forEach(ProcessHandle::destroyForcibly); // its executor
-            worker.destroyForcibly();
+        Journals.awaitLines(there, directory.resolve("there"), "dice", 40);
+        Process worker = daemons.get(1);
+        worker.descendants().forEach(ProcessHandle::destroyForcibly); // its executor
+        worker.destroyForcibly();
 
-            assertEquals(expected, text(there));
-        }
-
+        assertEquals(expected, text(there));
         assertEquals(1, here.waitFor());
         assertEquals(1, there.waitFor());
         assertTrue(expected.contains("no-actor-throws"), expected);

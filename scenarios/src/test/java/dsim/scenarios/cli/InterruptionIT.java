@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +54,10 @@ class InterruptionIT {
 
     @Test
     void isReportedByAHunt() throws IOException, InterruptedException {
-        Process process = Program.process(directory, "hunt", "bully-bug-old-leader", "--seeds", "1..20000");
+        Process process = Program.process(directory, "hunt", "bully-bug-old-leader", "--seeds", "1..10000000");
         try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
                 BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            assertEquals("dsim: 2000 of 20000 seeds", err.readLine());
+            Program.awaitProgress(err, "seeds");
 
             Program.signal(process, "INT");
 
@@ -71,10 +72,10 @@ class InterruptionIT {
     @Test
     void leavesAStudyWithoutAVerdict() throws IOException, InterruptedException {
         Process process =
-                Program.process(directory, "measure", "distribution", "--sizes", "10", "--runs", "1000", "--json");
+                Program.process(directory, "measure", "distribution", "--sizes", "200", "--runs", "1000", "--json");
         try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
                 BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(err.lines().anyMatch(line -> line.matches("dsim: \\d+ of 1001 trials.*")));
+            Program.awaitProgress(err, "trials");
 
             Program.signal(process, "INT");
 
@@ -88,11 +89,12 @@ class InterruptionIT {
 
     @Test
     void marksAStudyThatJudgesNothingAsInconclusive() throws IOException, InterruptedException {
+        String sizes = IntStream.range(100, 400).mapToObj(Integer::toString).collect(Collectors.joining(","));
         Process process =
-                Program.process(directory, "measure", "alpha", "--sizes", "100", "--seeds", "1..100", "--json");
+                Program.process(directory, "measure", "alpha", "--sizes", sizes, "--seeds", "1..1000", "--json");
         try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
                 BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(err.lines().anyMatch(line -> line.matches("dsim: [1-9]\\d* of \\d+ trials.*")));
+            Program.awaitProgress(err, "trials");
 
             Program.signal(process, "INT");
 

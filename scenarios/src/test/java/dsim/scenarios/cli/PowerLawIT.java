@@ -36,10 +36,10 @@ class PowerLawIT {
     void reportsTheFitIfTheBootstrapIsInterrupted() throws IOException, InterruptedException {
         Files.writeString(directory.resolve("reals.txt"), quantiles());
         Process process = Program.process(
-                directory, "measure", "powerlaw", "reals.txt", "--bootstrap", "1000", "--html", "page.html");
+                directory, "measure", "powerlaw", "reals.txt", "--bootstrap", "1000000", "--html", "page.html");
         try (BufferedReader err = process.errorReader(StandardCharsets.UTF_8);
                 BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-            assertEquals("dsim: 100 of 1000 samples", err.readLine());
+            Program.awaitProgress(err, "samples");
 
             Program.signal(process, "INT");
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.Journals;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Shell;
 import java.io.BufferedReader;
@@ -52,19 +53,18 @@ class SweepIT {
     @Test
     void keepsFinishedRunsWhenKilledOrInterrupted() throws IOException, InterruptedException {
         Process killed = start();
-        try (BufferedReader err = killed.errorReader(StandardCharsets.UTF_8)) {
-            assertEquals("dsim: 8 of 80 runs", err.readLine());
+        try {
+            Journals.awaitLines(killed, directory, "long", 8);
         } finally {
             killed.destroyForcibly().waitFor();
         }
 
+        long linesBefore = Journals.lines(directory, "long");
         Process interrupted = start();
         try (BufferedReader err = interrupted.errorReader(StandardCharsets.UTF_8);
                 BufferedReader out = interrupted.inputReader(StandardCharsets.UTF_8)) {
-            String kept = err.readLine();
-            assertTrue(kept.contains(" of 80 runs are reused from"), kept);
-            err.readLine();
-            err.readLine();
+            assertTrue(err.lines().anyMatch(line -> line.contains(" of 80 runs are reused from")));
+            Journals.awaitLines(interrupted, directory, "long", linesBefore + 8);
 
             Program.signal(interrupted, "INT");
 

@@ -200,7 +200,9 @@ class GradeIT {
         Ticker fast = new Ticker() {
             @Override
             public long read() {
-                return now.addAndGet(1_000_000_000);
+                // The line of progress reads the clock in real time, which must not use up a student's time.
+                boolean isProgress = Thread.currentThread().getName().equals("progress");
+                return now.addAndGet(isProgress ? 0 : 1_000_000_000);
             }
         };
 

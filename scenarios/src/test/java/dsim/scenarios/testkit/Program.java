@@ -1,5 +1,6 @@
 package dsim.scenarios.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -54,6 +55,15 @@ public final class Program implements AutoCloseable {
                         .build())
                 .directory(directory.toFile())
                 .start();
+    }
+
+    /**
+     * Waits for a line of progress by which some units are finished. The first line comes after 5 s, so the work must be
+     * far more than any machine does in that time.
+     */
+    public static void awaitProgress(BufferedReader err, String units) {
+        String progress = "dsim: \\[\\d+ s] [1-9]\\d* of \\d+ " + units + ".*";
+        assertTrue(err.lines().anyMatch(line -> line.matches(progress)), "it has ended without a line of progress");
     }
 
     /** Sends a signal such as {@code INT}. */

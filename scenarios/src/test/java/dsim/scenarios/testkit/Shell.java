@@ -18,7 +18,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/** Calls commands in this process, in a directory of their own, with a constant clock. */
+/** Calls commands in this process, in a directory of their own, with a constant clock. So however long a command takes, it prints no line of progress. */
 public final class Shell {
 
     public static final Ticker STOPPED = new Ticker() {

@@ -3,10 +3,7 @@ package dsim.scenarios.cli.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Ticker;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,17 +29,5 @@ class TimeLeftTest {
         seconds = elapsed;
 
         assertEquals(text, left.text(done, 1000));
-    }
-
-    @Test
-    void speaksWheneverTheTimeHasDoubled() {
-        List<Long> turns = new ArrayList<>();
-        for (; seconds < 60; seconds++) {
-            if (left.takeTurn()) {
-                turns.add(seconds);
-            }
-        }
-
-        assertEquals(List.of(5L, 10L, 20L, 40L), turns);
     }
 }
