@@ -47,6 +47,19 @@ class ExplainTest {
                         .toList());
     }
 
+    @Test
+    void givesBothMeaningsOfACheckButItsExampleAndAdviceOnce() {
+        String page = Shell.in(directory).run("explain", "leader-agreed").out();
+
+        assertEquals(
+                List.of("meaning", "example", "when", "meaning"),
+                page.lines()
+                        .filter(line -> line.matches("  \\w.*"))
+                        .map(line -> line.strip().replaceAll(" .*", ""))
+                        .toList());
+        assertTrue(page.contains("'within:"), page);
+    }
+
     private static Stream<String> keysIn(JsonNode properties) {
         return Stream.concat(
                 properties.propertyNames().stream(),
