@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,14 @@ class RecordSearchTest {
     private static List<String> results(Shell.Said said) throws BrokenRecordException {
         return rows(said).stream()
                 .map(row -> row.get("record") + " " + row.get("isAccepted"))
+                .toList();
+    }
+
+    private static List<String> leftOut(Shell.Said said) {
+        return Pattern.compile("left out '(.*?)'")
+                .matcher(said.complaints())
+                .results()
+                .map(name -> name.group(1))
                 .toList();
     }
 
@@ -103,6 +112,45 @@ class RecordSearchTest {
 
         assertThat(results(said)).containsExactly("in/ada/page.html true", "in/bob/dsim-runs/first true");
         assertThat(said.err()).contains("'in/ada/dsim-runs'", "'in/bob/onlinetext.html'");
+    }
+
+    @Test
+    void leavesOutThePagesOfHuntAndExploreWhateverTheirNames() throws Exception {
+        handIn(1, "--out", "in/ada/dsim-runs/first");
+        handIn(2, "--out", "in/bob/dsim-runs/first");
+        Shell.in(directory.resolve("in/ada"))
+                .run("hunt", "bully-bug-old-leader", "--seeds", "18", "--html", "bug.html")
+                .assertSays(ExitCode.FAILED);
+        Shell.in(directory.resolve("in/bob"))
+                .run("explore", "bully-bug-no-repeat", "--html", "run.html")
+                .assertSays(ExitCode.FAILED);
+        handIn(3, "--html", "in/cy/hunt-mine.html");
+
+        Shell.Said said = verify("in");
+
+        assertThat(results(said))
+                .containsExactly(
+                        "in/ada/dsim-runs/first true", "in/bob/dsim-runs/first true", "in/cy/hunt-mine.html true");
+        assertThat(said.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(leftOut(said))
+                .containsExactly(
+                        "in/ada/bug.html",
+                        "in/ada/hunt-bully-bug-old-leader-18.html",
+                        "in/bob/explore-bully-bug-no-repeat.html",
+                        "in/bob/run.html");
+    }
+
+    @Test
+    void namesEachArchiveAndNoOtherFile() throws Exception {
+        handIn(1, "--html", "in/ada.html");
+        for (String name : List.of("bob/lab.ZIP", "cy.tar.gz", "dee.7z", "zip", "eve.zip/notes.txt")) {
+            Files.writeString(place("in/" + name), "PK");
+        }
+
+        Shell.Said said = verify("in");
+
+        assertThat(results(said)).containsExactly("in/ada.html true");
+        assertThat(leftOut(said)).containsExactly("in/bob/lab.ZIP", "in/cy.tar.gz", "in/dee.7z");
     }
 
     @Test

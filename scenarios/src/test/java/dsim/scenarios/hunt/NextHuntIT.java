@@ -42,4 +42,18 @@ class NextHuntIT {
                 .dsim("hunt s.yaml --no-variations")
                 .assertSays(1, "needs a lost message", "chaos.kinds=[slow]");
     }
+
+    @Test
+    void ofProgramsWithoutChecksStatesNoRateAndWritesNoRecord(@TempDir Path directory) throws IOException {
+        PythonLab lab = new PythonLab(directory);
+        Files.writeString(directory.resolve("s.yaml"), "stop: {at: 1s}\nnodes: {p: {python: a.py}}");
+
+        Files.writeString(directory.resolve("a.py"), "pass");
+        lab.dsim("hunt s.yaml --seeds 1..2").assertSays(0, "no check under 'expect'");
+
+        Files.writeString(directory.resolve("a.py"), "1 / 0");
+        lab.dsim("hunt s.yaml --seeds 1 --html bug.html").assertSays(1);
+        lab.dsim("replay bug.html").assertSays(2, "contains no record", "your own programs");
+        lab.dsim("replay hunt-s-1.html").assertSays(2, "contains no record", "your own programs");
+    }
 }

@@ -76,11 +76,11 @@ public final class RunWatchers implements AutoCloseable {
         return all;
     }
 
-    /** Prepares a simulation of the scenario with all watchers. */
+    /** Prepares a simulation of the scenario with all watchers. It blames no fault for a failure. */
     public SimulatedRun newRun() {
         SimulatedRun run = new SimulatedRun(scenario, listeners().toArray(TraceSink[]::new));
         debugger.ifPresent(run::debugWith);
-        return run;
+        return run.findCausesWith((result, ofRepetitions) -> Optional.empty());
     }
 
     /**

@@ -58,11 +58,18 @@ public final class BrokenAssumptions {
 
     /** The broken assumptions as clauses, such as {@code no message is lost}, by the names of the algorithms. */
     static ImmutableSetMultimap<String, String> of(RunResult result, Failure failure) {
+        return of(result, failure, Set.of());
+    }
+
+    /** Like {@link #of(RunResult, Failure)}, but some kinds of faults break no assumption. */
+    static ImmutableSetMultimap<String, String> of(RunResult result, Failure failure, Set<FaultKind> excused) {
         ImmutableSetMultimap.Builder<String, String> broken = ImmutableSetMultimap.builder();
         for (Assumptions each : Assumptions.of(result.scenario().groups())) {
             BrokenAssumptions ofGroup = new BrokenAssumptions(each, result, failure);
-            ofGroup.faults.forEach(fault -> ofGroup.brokenBy(fault)
-                    .ifPresent(clause -> broken.put(each.group().runs(), clause)));
+            ofGroup.faults.stream()
+                    .filter(fault -> !excused.contains(fault.kind()))
+                    .forEach(fault -> ofGroup.brokenBy(fault)
+                            .ifPresent(clause -> broken.put(each.group().runs(), clause)));
         }
         return broken.build();
     }

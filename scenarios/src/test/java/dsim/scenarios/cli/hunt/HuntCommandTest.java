@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -39,6 +40,19 @@ class HuntCommandTest {
                 .add(more)
                 .build()
                 .toArray(String[]::new));
+    }
+
+    @Test
+    void statesAFailureRateOnlyIfTheScenarioHasACheck() throws IOException {
+        String unchecked = "nodes: {p: {run: bully, count: 3}}\nstop: {at: 20s}\nfaults: [{at: 8s, crash: leader}]\n";
+        Files.writeString(directory.resolve("no.yaml"), unchecked);
+        Files.writeString(directory.resolve("yes.yaml"), unchecked + "expect: [{finally: leader-agreed}]");
+
+        Shell.Said said = shell.run("hunt", "no.yaml", "--seeds", "1..10");
+
+        said.assertSays(ExitCode.OK, "no check under 'expect'");
+        assertFalse(said.out().contains("failure rate"), said.out());
+        shell.run("hunt", "yes.yaml", "--seeds", "1..10").assertSays(ExitCode.OK, "failure rate below");
     }
 
     @Test
