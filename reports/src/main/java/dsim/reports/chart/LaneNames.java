@@ -23,6 +23,6 @@ final class LaneNames {
     }
 
     void draw(Svg svg, String lane, double middle) {
-        svg.words(Pen.TEXT, right() - 8, middle + 4.5, "end", TextWidth.shortened(lane, FONT, width + 12));
+        svg.words(Pen.TEXT, right() - 8, middle + 4.5, "end", lane);
     }
 }
