@@ -11,4 +11,13 @@ class TextWidthTest {
     void keepsANumberWithItsUnitOnTheNarrowestLine() {
         assertEquals(List.of("10 %", "loss,", "20 ms,", "α = 2.5"), TextWidth.wrap("10 % loss, 20 ms, α = 2.5", 12, 1));
     }
+
+    /** At size 100, a digit is 63 wide, and the ellipsis 98. */
+    @Test
+    void shortensTheMiddleOfATextThatIsTooWide() {
+        assertEquals("0123456789", TextWidth.shortened("0123456789", 100, 631));
+        assertEquals("0123…6789", TextWidth.shortened("0123456789", 100, 629));
+        assertEquals("01…89", TextWidth.shortened("0123456789", 100, 351));
+        assertEquals("0…9", TextWidth.shortened("0123456789", 100, 1));
+    }
 }
