@@ -207,7 +207,7 @@ class SvgOptionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        --svg cost.png        ; rsvg-convert -z 3 -o cost.png cost.svg
+        --svg cost.png        ; rsvg-convert -f png -o cost.png cost.svg
         --svg cost.pdf        ; rsvg-convert -f pdf -o cost.pdf cost.svg
         --svg figures         ; or in / for a directory
         --svg=                ; needs the name of a file
