@@ -90,7 +90,7 @@ class LoggedLinksTest {
             1 knows ['localhost', 2]~2 knows 1                      | 1 1 2
             localhost knows 127.0.0.1~127.0.0.1 knows 0.0.0.0       | 1 1 2
             h:1 knows ('h', 2)~h:2 knows ('h', 3)                   | 1 1 2
-            1 knows {2: 7, 3: 7}~2 knows -> 3~4 knows []            | 0 2 2 2
+            1 knows {2: 7, 3: 7}~2 knows - 3 <->~4 knows []         | 0 2 2 2
             """)
     void keepsOtherNamesApart(String log, String degrees) {
         assertEquals("[" + degrees.replace(" ", ", ") + "]", degrees(read(log)).toString());
