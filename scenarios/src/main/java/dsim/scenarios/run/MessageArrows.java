@@ -32,13 +32,16 @@ final class MessageArrows {
         }
     }
 
-    /** Of duplicates, the first arrival counts. A message from another process begins when it is first seen. */
+    /**
+     * Of duplicates, the first arrival counts. A message from another process begins when it arrives. A drop without a
+     * send, such as a refused request of the workload, is no message.
+     */
     private void note(TraceEvent event, String from, String to, Fate fate) {
         long now = event.timeNanos();
         Arrow known = arrows.get(event.message());
-        if (known == null) {
+        if (known == null && fate != Fate.LOST) {
             arrows.put(event.message(), new Arrow(MessageTypes.nameOf(event.subject()), from, to, now, now, fate));
-        } else if (known.fate() != Fate.ARRIVED) {
+        } else if (known != null && known.fate() != Fate.ARRIVED) {
             arrows.put(
                     event.message(), new Arrow(known.type(), known.from(), known.to(), known.sentNanos(), now, fate));
         }

@@ -8,6 +8,7 @@ import dsim.document.Hint.Arrow.Fate;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +44,13 @@ class MessageArrowsTest {
         }
 
         assertEquals(List.of(new Arrow("Ping", "a", "b", 0, end, fate)), arrows.ifLegible());
+    }
+
+    @Test
+    void ignoresADropWithoutASend() {
+        on(Kind.DROP, 0, 7, "request");
+
+        assertEquals(List.of(), arrows.ifLegible());
     }
 
     @ParameterizedTest
