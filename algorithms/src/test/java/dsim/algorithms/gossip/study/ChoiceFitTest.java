@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.math.StatsAccumulator;
+import dsim.algorithms.gossip.study.Choices.Degree;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +129,39 @@ class ChoiceFitTest {
         ChoiceFit fit = new ChoiceFit(rule.choices(10, 50, new Random(1)).pooled());
 
         assertTrue(sign * fit.bend() > 3, "z = " + fit.bend());
+    }
+
+    @Test
+    void withoutOffsetsTheMeanWeightOnOfferIsTheWeightOfTheMeanDegree() {
+        grow(SimulatedRule.BY_DEGREE);
+        ChoiceWeights weights = new ChoiceWeights(choices.pooled());
+
+        DoubleUnaryOperator rivals = weights.rivals(0.4, weights.offsets(0.4));
+
+        assertEquals(2 + 0.4 * (10 - 4), rivals.applyAsDouble(10), 1e-9);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.45, false", "0.001, true"})
+    void needsASlopeOnlyIfItExplainsClearlyMore(double t, boolean expected) {
+        grow(SimulatedRule.BY_DEGREE);
+
+        assertEquals(expected, new ChoiceWeights(choices).canDoWithout(t));
+    }
+
+    @Test
+    void groupsWholeDegreesInRisingOrderWithEnoughChoices() {
+        grow(SimulatedRule.BY_RECEIVED_LINKS);
+        ChoiceFit fit = new ChoiceFit(choices);
+        double enough = Math.max(15, choices.count() / 30.0);
+
+        int previous = 0;
+        for (List<Degree> group : fit.groups()) {
+            assertTrue(group.get(0).links > previous, "after degree " + previous);
+            assertTrue(ChoiceFit.sum(group, fit::expected) >= enough / 2, "after degree " + previous);
+            previous = group.get(group.size() - 1).links;
+        }
+        assertTrue(fit.groups().size() > 5);
     }
 
     /** Efron's likelihood, relative to blind choices. */

@@ -1,8 +1,10 @@
 package dsim.algorithms.gossip.study;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.algorithms.gossip.study.Preference.Kind;
+import dsim.reports.stats.Interval;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -21,7 +23,9 @@ class ChoicesTest {
         "0 1 1 1 5 1, 2, true, true",
         "0 1 5 1 1 1, 2, true, true",
         "0 1 1 1 2 4, 2, true, false",
-        "0 1 30 30 30 90, 45, true, true"
+        "0 1 3 3 3 4, 3.25, true, true",
+        "0 1 30 30 30 90, 45, true, true",
+        "0 1 40 40 50 50, 45, false, false"
     })
     void describesTheNumbersOfLinks(String links, double mean, boolean doVary, boolean haveTail) {
         Choices choices = withLinks(links, 1);
@@ -47,6 +51,7 @@ class ChoicesTest {
     @ParameterizedTest
     @CsvSource({
         "BY_DEGREE, 2, 50, LINEAR",
+        "BY_DEGREE, 5, 45, LINEAR",
         "BY_DEGREE, 5, 20, PROBABLY_LINEAR",
         "BY_DEGREE, 2, 10, TOO_FEW",
         "BY_DEGREE, 2, 16, TOO_FEW",
@@ -80,6 +85,39 @@ class ChoicesTest {
             assertEquals(
                     Optional.empty(), Preference.of(choices, false).flatMap(Preference::exactLaw), "study " + study);
         }
+    }
+
+    @Test
+    void giveTheAlphaOfBarabasiAndAlbert() {
+        Choices choices = SimulatedRule.BY_DEGREE.choices(10, 100, new Random(1));
+
+        Exponent law =
+                Preference.of(choices, false).flatMap(Preference::exactLaw).orElseThrow();
+
+        assertTrue(2.7 < law.low() && law.low() < 3 && 3 < law.high() && law.high() < 3.3, law.text());
+    }
+
+    /** A preference is none below t = 0.25, and sure above t = 0.1. So an interval decides if it is narrower than 0.15. */
+    @Test
+    void theirShortfallMakesTheIntervalNarrowEnough() {
+        Random random = new Random(1);
+        Preference few = Preference.of(SimulatedRule.BY_DEGREE.choices(3, 25, random), false)
+                .orElseThrow();
+
+        Choices more = SimulatedRule.BY_DEGREE.choices(
+                (int) Math.ceil(3 * few.shortfall().orElseThrow()), 25, random);
+
+        Interval t = new ChoiceFit(more.pooled()).interval();
+        assertEquals(0.12, t.high() - t.low(), 0.03);
+    }
+
+    @Test
+    void overlappingJoinsCannotShowThatThereIsNoPreference() {
+        Choices choices = SimulatedRule.UNIFORM.choices(5, 50, new Random(1));
+
+        choices.addNewcomer(0, 50, 300, 300);
+
+        assertEquals(Kind.TOO_FEW, Preference.of(choices, false).orElseThrow().kind());
     }
 
     private static Choices withLinks(String links, int overlays) {

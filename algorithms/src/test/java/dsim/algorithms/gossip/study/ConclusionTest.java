@@ -4,11 +4,13 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import dsim.random.Seed;
 import dsim.reports.stats.Bootstrap;
 import dsim.reports.stats.PowerLawFit;
 import dsim.reports.stats.PowerLawStudy;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.Tally;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -43,6 +45,7 @@ class ConclusionTest {
         "yyrr, y, POWER_LAW, 2/4",
         "yyrr, r, REJECTED, 2/4",
         "SSRrr, r, EXPONENTIAL, 0/5",
+        "SSrr, r, REJECTED, 0/4",
         "SSrrr, r, REJECTED, 0/5",
         "YYYRR, Y, POWER_LAW, 3/5",
         "R, R, REJECTED, 0/1",
@@ -101,6 +104,18 @@ class ConclusionTest {
         QuotedAlpha alpha = quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference));
 
         assertEquals(expected, alpha.conclusion());
+    }
+
+    @Test
+    void namesMissingLinksBeforeEqualDegrees() {
+        PowerLawStudy.Plan plan = PowerLawStudy.Plan.discrete(0, Seed.of(1));
+        OverlayFits fits =
+                OverlayFits.of(List.of(Tally.of(new int[] {0, 0, 0, 1, 1})), OverlayFits.Shape.OPEN, plan, true);
+
+        assertEquals(Conclusion.EQUAL, new Evidence(fits, OptionalDouble.empty(), Optional.empty()).conclusion());
+        assertEquals(
+                Conclusion.UNLINKED,
+                new Evidence(fits.unlinked(), OptionalDouble.empty(), Optional.empty()).conclusion());
     }
 
     private static QuotedAlpha quoted(
