@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableSet;
 import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
-import java.time.Duration;
 import java.util.Locale;
 
 /** Shows the virtual time and the event count of a long run, if standard error is a terminal. */
@@ -19,7 +18,7 @@ public final class EventCountLine implements TrailRecorder.Follower, AutoCloseab
 
     public EventCountLine(Console console) {
         this.console = console;
-        this.line = new StatusLine(console, Duration.ofMillis(500));
+        this.line = new StatusLine(console);
     }
 
     @Override

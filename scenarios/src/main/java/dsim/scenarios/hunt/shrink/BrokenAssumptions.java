@@ -56,12 +56,10 @@ public final class BrokenAssumptions {
                 .collect(ImmutableSet.toImmutableSet());
     }
 
-    /** The broken assumptions as clauses, such as {@code no message is lost}, by the names of the algorithms. */
-    static ImmutableSetMultimap<String, String> of(RunResult result, Failure failure) {
-        return of(result, failure, Set.of());
-    }
-
-    /** Like {@link #of(RunResult, Failure)}, but some kinds of faults break no assumption. */
+    /**
+     * The broken assumptions as clauses, such as {@code no message is lost}, by the names of the algorithms. The
+     * excused kinds of faults break none.
+     */
     static ImmutableSetMultimap<String, String> of(RunResult result, Failure failure, Set<FaultKind> excused) {
         ImmutableSetMultimap.Builder<String, String> broken = ImmutableSetMultimap.builder();
         for (Assumptions each : Assumptions.of(result.scenario().groups())) {

@@ -14,6 +14,7 @@ import dsim.scenarios.model.Chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +29,7 @@ public record Diagnosis(Chaos chaos, ScenarioShrinker.Failing smallest) {
     public ImmutableList<Section> sections() {
         ImmutableSetMultimap<String, String> broken = chaos.keepsToAssumptions()
                 ? ImmutableSetMultimap.of()
-                : BrokenAssumptions.of(smallest.result(), smallest.failure());
+                : BrokenAssumptions.of(smallest.result(), smallest.failure(), Set.of());
         Map<String, ?> fields = ImmutableMap.of(
                 "needs",
                 needed().map(FaultKind::toString).toList(),

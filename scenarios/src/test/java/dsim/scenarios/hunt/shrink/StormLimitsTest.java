@@ -90,7 +90,8 @@ class StormLimitsTest {
 
         assertEquals(
                 broken,
-                BrokenAssumptions.of(result, new Failure(0, "", ImmutableList.of(), "", "", 50_000_000_000L, ""))
+                BrokenAssumptions.of(
+                                result, new Failure(0, "", ImmutableList.of(), "", "", 50_000_000_000L, ""), Set.of())
                         .size());
     }
 
