@@ -1,7 +1,7 @@
 package dsim.algorithms.lab;
 
 import com.google.common.base.Ascii;
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;

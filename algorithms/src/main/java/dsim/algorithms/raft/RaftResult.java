@@ -1,7 +1,7 @@
 package dsim.algorithms.raft;
 
 import com.google.common.base.Ascii;
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.raft.RaftObservation.Committed;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;

@@ -1,6 +1,6 @@
 package dsim.algorithms.chord.report;
 
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.chord.protocol.ChordObservation;
 import dsim.algorithms.chord.protocol.Peer;
 import dsim.trace.TraceEvent;

@@ -3,7 +3,7 @@ package dsim.algorithms.chord.report;
 import com.google.common.collect.ImmutableListMultimap;
 import dsim.actor.Address;
 import dsim.algorithm.GroupContext;
-import dsim.algorithm.LocalWarning;
+import dsim.algorithm.local.LocalWarning;
 import dsim.algorithms.chord.protocol.ChordConfig;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.Peer;

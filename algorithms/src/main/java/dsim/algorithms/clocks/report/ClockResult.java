@@ -1,6 +1,6 @@
 package dsim.algorithms.clocks.report;
 
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.clocks.protocol.ClockObservation;
 import dsim.document.Numbers;
 import dsim.trace.TraceEvent;

@@ -1,7 +1,7 @@
 package dsim.algorithms.election.report;
 
 import dsim.actor.Address;
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.trace.TraceEvent;

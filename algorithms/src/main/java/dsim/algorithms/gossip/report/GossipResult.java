@@ -1,6 +1,6 @@
 package dsim.algorithms.gossip.report;
 
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.Receipt;
 import dsim.document.Numbers;

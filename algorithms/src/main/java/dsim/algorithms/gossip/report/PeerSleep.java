@@ -1,7 +1,7 @@
 package dsim.algorithms.gossip.report;
 
 import dsim.actor.Address;
-import dsim.algorithm.LocalWarning;
+import dsim.algorithm.local.LocalWarning;
 import dsim.algorithms.gossip.protocol.FailureDetection;
 import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.wire.LabMessage.LivenessRequest;

@@ -1,6 +1,6 @@
 package dsim.algorithms.torrent.report;
 
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.algorithms.torrent.protocol.PeerMessage;
 import dsim.algorithms.torrent.protocol.TransferObservation;
 import dsim.document.Numbers;

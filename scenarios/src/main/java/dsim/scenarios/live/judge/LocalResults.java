@@ -2,7 +2,7 @@ package dsim.scenarios.live.judge;
 
 import dsim.actor.Address;
 import dsim.algorithm.Algorithm;
-import dsim.algorithm.NodeResult;
+import dsim.algorithm.local.NodeResult;
 import dsim.document.Answer;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.NodeTable;

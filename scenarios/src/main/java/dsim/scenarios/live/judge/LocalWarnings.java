@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ListMultimap;
 import dsim.actor.Address;
 import dsim.algorithm.GroupContext;
-import dsim.algorithm.LocalWarning;
+import dsim.algorithm.local.LocalWarning;
 import dsim.scenarios.live.plan.Placement;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;

@@ -1,8 +1,8 @@
 package dsim.scenarios.live.judge;
 
 import dsim.algorithm.Algorithm;
-import dsim.algorithm.NodeResult;
 import dsim.algorithm.SharedAggregates;
+import dsim.algorithm.local.NodeResult;
 import dsim.check.RoleTracker;
 import dsim.scenarios.model.Scenario;
 import dsim.trace.TraceEvent;

@@ -1,4 +1,4 @@
-package dsim.algorithm;
+package dsim.algorithm.local;
 
 import dsim.trace.TraceEvent;
 import java.util.List;
@@ -6,8 +6,6 @@ import java.util.List;
 /**
  * The result of one node since its latest start. A process that runs only some nodes of a scenario reports this in
  * place of a verdict.
- *
- * <p>Internal: may change in any release.
  */
 public interface NodeResult {
 

@@ -1,4 +1,4 @@
-package dsim.algorithm;
+package dsim.algorithm.local;
 
 import dsim.trace.TraceSink;
 import java.util.Optional;
@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * Watches the nodes of one group in a process that runs only some nodes of a scenario, and warns of trouble with the
  * other processes.
- *
- * <p>Internal: may change in any release.
  */
 public interface LocalWarning extends TraceSink {
 
