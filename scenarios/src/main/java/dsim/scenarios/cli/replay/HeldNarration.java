@@ -31,7 +31,7 @@ final class HeldNarration implements Closeable {
     Narration begin(Scenario scenario) throws IOException {
         Path file = Files.createTempFile("dsim-narration", ".txt");
         PrintWriter writer = new PrintWriter(file.toFile(), StandardCharsets.UTF_8);
-        Narration narration = Narration.to(writer, scenario, console);
+        Narration narration = new Narration(scenario, Narration.linesTo(writer, console));
         spool = Optional.of(new Spool(file, writer, narration));
         return narration;
     }
