@@ -1,5 +1,6 @@
 package dsim.scenarios.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,6 +56,20 @@ class AnswerTest {
 
         assertTrue(lines.size() >= 5 && lines.size() < 24, String.join("\n", lines));
         assertEquals(List.of(), wider(80, lines));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run bully-leader-crash",
+                "sweep bully-leader-crash --seeds 1..3",
+                "measure elections --sizes 4,8"
+            })
+    void offersAPageOnlyIfNoneWasAskedFor(String command) {
+        assertThat(brief(command, 80)).contains("--details", "--html FILE");
+        assertThat(brief(command + " --html page.html", 80))
+                .contains("--details")
+                .doesNotContain("--html FILE");
     }
 
     @Test
