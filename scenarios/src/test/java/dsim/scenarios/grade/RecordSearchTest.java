@@ -181,6 +181,20 @@ class RecordSearchTest {
         assertThat(said.err()).contains("'in/page.html'", "'in/folder'", "'in/run/run.json'", "'in/log/run.json'");
     }
 
+    /** A page never has an event log. A record has one, even if it is named like a page. */
+    @Test
+    void leavesOutARecordButNoPageBesideALinkedLog() throws Exception {
+        handIn(1, "--html", "in/ada.html");
+        handIn(2, "--out", "outside");
+        Files.copy(directory.resolve("outside/run.json"), place("in/bob.html"));
+        Files.createSymbolicLink(place("in/events.jsonl"), directory.resolve("outside/run.json"));
+
+        Shell.Said said = verify("in");
+
+        assertThat(results(said)).containsExactly("in/ada.html true");
+        assertThat(leftOut(said)).containsExactly("in/bob.html", "in/events.jsonl");
+    }
+
     @Test
     void failsOnlyTheRowsOfDamagedAndHugeFiles() throws Exception {
         handIn(1, "--html", "in/ada.html");
