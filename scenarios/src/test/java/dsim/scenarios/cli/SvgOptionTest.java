@@ -100,7 +100,7 @@ class SvgOptionTest {
         "bitcoin-lab, Messages over time"
     })
     void choosesTheSameMainFigureForARunAndItsReplay(String scenario, String title) throws Exception {
-        dsim("run " + scenario + " --out saved --svg run.svg").assertSays(ExitCode.OK);
+        dsim("run " + scenario + " --json --out saved --svg run.svg").assertSays(ExitCode.OK);
         dsim("replay saved --html page.html --svg replay.svg").assertSays(ExitCode.OK);
 
         assertThat(texts("run.svg")).startsWith(title).noneMatch(text -> text.matches("(?i).*(point at|click).*"));
