@@ -14,6 +14,7 @@ import dsim.scenarios.cli.option.DebugOption;
 import dsim.scenarios.cli.option.NarrationOptions;
 import dsim.scenarios.cli.option.ReportOptions;
 import dsim.scenarios.live.recording.ReplayedRecording;
+import dsim.scenarios.live.report.LiveFigures;
 import dsim.scenarios.live.report.RemoteSentences;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
@@ -135,6 +136,8 @@ public final class ReplaySession implements Closeable {
                     .adding(replay.sentences())
                     .listening(Maps.filterValues(file.header().addresses(), address -> address.port() != 0)));
         }
+        Optional<LiveFigures> figures = files.liveFigures();
+        figures.ifPresent(collector -> watchers.add(collector.listener(scenario)));
         long begun = console.clock().read();
         ReplayedRecording run = replay.run(watchers.listeners());
         long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
@@ -164,7 +167,8 @@ public final class ReplaySession implements Closeable {
             text = text.withNext(Iterables.concat(FailureAdvice.commands(console, given, result), text.next()));
         }
         files.print(console, files.isJson() ? data : story.below(console, text, result));
-        files.write(data);
+        files.write(figures.map(collector -> collector.addTo(data, run.result().finished()))
+                .orElse(data));
         return ExitCode.OK;
     }
 

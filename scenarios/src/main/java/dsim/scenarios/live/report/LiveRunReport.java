@@ -170,6 +170,7 @@ public final class LiveRunReport {
         sections.addAll(Iterables.filter(ofRun.sections(), SpaceTime.class))
                 .addAll(answering(own).sections());
         ofRun.sections().stream()
+                .filter(section -> !(section instanceof Hint.MainFigures)) // the command's own figures come first
                 .filter(section ->
                         !(section instanceof Answer || section instanceof SpaceTime || taken.contains(section.key())))
                 .forEach(sections::add);

@@ -1,0 +1,31 @@
+package dsim.scenarios.live.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.document.Document;
+import dsim.document.Hint;
+import dsim.reports.figure.Figures;
+import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.show.diagram.LiveMessages;
+import dsim.trace.TraceSink;
+
+/** Gives a live run or its replay the figures of a simulated run. Only {@code --svg} shows them. */
+public final class LiveFigures {
+
+    private final RunTimeline timeline = new RunTimeline();
+
+    public TraceSink listener(Scenario scenario) {
+        return LiveMessages.feeding(scenario, timeline);
+    }
+
+    /** Adds the figures after the report's own. */
+    public Document addTo(Document report, FinishedRun run) {
+        Document drawn =
+                new RunReport(run).in(RunReport.World.LIVE).charts(timeline).document();
+        return report.with(
+                new Hint.MainFigures(ImmutableList.copyOf(Iterables.concat(Figures.of(report), Figures.of(drawn)))));
+    }
+}
