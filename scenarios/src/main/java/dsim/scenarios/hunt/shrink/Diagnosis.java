@@ -2,6 +2,7 @@ package dsim.scenarios.hunt.shrink;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Iterables;
 import dsim.document.Answer;
@@ -14,7 +15,6 @@ import dsim.scenarios.model.Chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +29,7 @@ public record Diagnosis(Chaos chaos, ScenarioShrinker.Failing smallest) {
     public ImmutableList<Section> sections() {
         ImmutableSetMultimap<String, String> broken = chaos.keepsToAssumptions()
                 ? ImmutableSetMultimap.of()
-                : BrokenAssumptions.of(smallest.result(), smallest.failure(), Set.of());
+                : BrokenAssumptions.of(smallest.result(), smallest.failure(), ImmutableSet.of());
         Map<String, ?> fields = ImmutableMap.of(
                 "needs",
                 needed().map(FaultKind::toString).toList(),

@@ -63,10 +63,11 @@ class ProgressLineTest {
         List<Long> times = new ArrayList<>();
 
         try (ProgressLine progress = new ProgressLine(console(false), "runs", 240)) {
-            for (; seconds < 240; seconds++) {
+            for (long time = 0; time < 240; time++) {
+                seconds = time;
                 progress.step();
                 if (shown.poll() != null) {
-                    times.add(seconds);
+                    times.add(time);
                 }
             }
         }
