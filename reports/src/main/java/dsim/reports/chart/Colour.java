@@ -1,6 +1,8 @@
 package dsim.reports.chart;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The colours of drawings, on light and on dark paper. C0 to C5 tell series apart, and are safe for colour-blind
@@ -18,21 +20,29 @@ enum Colour {
     C4("#7a6200", "#e3cf57"),
     C5("#5a5f66", "#b4bac2");
 
-    final String light;
-    final String dark;
+    private final String light;
+    private final String dark;
 
     Colour(String light, String dark) {
         this.light = light;
         this.dark = dark;
     }
 
-    /** The name of the CSS variable that holds the colour on a page. */
-    String variable() {
-        return "--" + name().toLowerCase(Locale.ROOT);
-    }
-
     /** The colour as a value in CSS, which follows the page's dark mode. */
     String css() {
-        return "var(" + variable() + ")";
+        return "var(--" + name().toLowerCase(Locale.ROOT) + ")";
+    }
+
+    /** The colour as the value of an attribute in a file. */
+    @Override
+    public String toString() {
+        return light;
+    }
+
+    /** Sets the CSS variables of all colours. */
+    static String variables(boolean isDark) {
+        return Stream.of(values())
+                .map(each -> "--" + each.name().toLowerCase(Locale.ROOT) + ": " + (isDark ? each.dark : each.light))
+                .collect(Collectors.joining("; ", "", ";"));
     }
 }

@@ -1,6 +1,5 @@
 package dsim.reports.chart;
 
-import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +9,6 @@ final class Legend {
     /** The maximum width of a symbol. */
     static final double SYMBOL = 26;
 
-    private static final double FONT = 13;
     private static final double ROW = 19;
 
     /** Draws the symbols. */
@@ -31,9 +29,9 @@ final class Legend {
 
     private final List<List<Integer>> rows = new ArrayList<>();
 
-    Legend(ImmutableList<String> names, double width) {
+    Legend(List<String> names, double width) {
         this.names = names.stream()
-                .map(name -> TextWidth.wrap(name, FONT, width - SYMBOL - 8))
+                .map(name -> TextWidth.wrap(name, Svg.FONT, width - SYMBOL - 8))
                 .toList();
         double used = width;
         for (int i = 0; i < names.size(); i++) {
@@ -47,7 +45,7 @@ final class Legend {
     }
 
     private double width(int index) {
-        return SYMBOL + 8 + TextWidth.of(String.join(" ", names.get(index)), FONT) + 16;
+        return SYMBOL + 8 + TextWidth.of(String.join(" ", names.get(index)), Svg.FONT) + 16;
     }
 
     double height() {

@@ -42,6 +42,13 @@ record Look(Colour colour, String dash, String outline) {
         svg.element("path", "class", Pen.LINE, "d", path, "stroke", colour);
     }
 
+    /** Draws the head of an arrow, from the middle of its base to its tip. */
+    void head(Svg svg, double baseX, double baseY, double x, double y) {
+        double dx = (baseY - y) / 2.4;
+        double dy = (x - baseX) / 2.4;
+        area(svg, Svg.path("M", x, y, "L", baseX + dx, baseY + dy, "L", baseX - dx, baseY - dy, "z"), 1);
+    }
+
     /** Fills an area. */
     void area(Svg svg, String path, double opacity) {
         svg.element("path", "d", path, "fill", colour, "fill-opacity", opacity);

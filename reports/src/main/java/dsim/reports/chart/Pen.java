@@ -31,13 +31,15 @@ enum Pen {
         this.properties = ImmutableMap.copyOf(Svg.pairs(namesAndValues));
     }
 
-    String className() {
+    /** The name of the pen's class on a page. */
+    @Override
+    public String toString() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** The rule of the pen in a page's style sheet. */
     String css() {
-        StringBuilder rule = new StringBuilder(".drawing ." + className() + " {");
+        StringBuilder rule = new StringBuilder(".drawing ." + this + " {");
         properties.forEach((name, value) -> rule.append(" " + name + ": ")
                 .append(value instanceof Colour colour ? colour.css() : value)
                 .append(name.equals("font-size") ? "px;" : ";"));

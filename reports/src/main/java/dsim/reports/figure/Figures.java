@@ -58,15 +58,11 @@ public final class Figures {
      */
     private static boolean hasOnePosition(Chart chart) {
         Set<Double> positions = new HashSet<>();
-        for (Series series : chart.series()) {
-            for (int i = 0; i < series.x().length(); i++) {
-                positions.add(series.x().get(i));
-            }
-        }
+        chart.series().forEach(series -> series.x().forEach(positions::add));
         return positions.size() == 1
                 && chart.series().stream()
-                        .anyMatch(series ->
-                                series.shape() == Series.Shape.ESTIMATES || series.shape() == Series.Shape.LINE);
+                        .map(Series::shape)
+                        .anyMatch(shape -> shape == Series.Shape.ESTIMATES || shape == Series.Shape.LINE);
     }
 
     /** The title of a figure as a file name without an ending. It contains only ASCII, which every locale can write. */

@@ -212,18 +212,25 @@ class SvgOptionTest {
         --svg figures         ; or in / for a directory
         --svg=                ; needs the name of a file
         --svg missing/a.svg   ; no such directory
-        --svg file/figures/   ; is no writable directory
         --svg - --json        ; only one format
         --svg - --csv -       ; only one format
         """)
     void refusesBeforeAnythingRuns(String options, String reason) throws IOException {
-        Files.writeString(directory.resolve("file"), "");
-
         Shell.Said said = dsim(RUN + " " + options);
 
         said.assertSays(ExitCode.USAGE, reason);
         assertThat(said.out()).isEmpty();
-        assertThat(namesIn(".")).containsExactly("file");
+        assertThat(namesIn(".")).isEmpty();
+    }
+
+    @Test
+    void keepsTheReportIfTheDirectoryCannotBeCreated() throws IOException {
+        Files.writeString(directory.resolve("file"), "");
+
+        Shell.Said said = dsim(RUN + " --svg file/figures/");
+
+        said.assertSays(ExitCode.USAGE, "could not be created");
+        assertThat(said.out()).contains("PASS");
     }
 
     @Test
