@@ -104,7 +104,7 @@ public final class Animation {
         for (int part = 1; part < cut.parts().size() && scene.nodes.size() <= NAMED_MAX; part++) {
             for (int from : scene.positions(cut.parts().get(part - 1))) {
                 scene.positions(cut.parts().get(part))
-                        .forEach(to -> lines.append(line(from, to, "class='lost' opacity='.4'")));
+                        .forEach(to -> lines.append(line(from, to, "class='lost' style='opacity:.4'")));
             }
         }
         svg.during(cut.fromNanos(), cut.toNanos(), lines.toString());

@@ -7,6 +7,7 @@ import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,19 @@ class AnimationTest {
                 .assertSays(ExitCode.OK, ">id 42<", ">key 54<", "goes node 8 → node 42 → node 51 → node 56<");
         shell.run("export", "raft-leader-crash", "--format", "animation", "--from", "12s", "--to", "13s")
                 .assertSays(ExitCode.OK, ">leader, term 3<", ">t3<");
+    }
+
+    @Test
+    void hasAStyleForEachOfItsClasses() {
+        String svg = Shell.in(directory)
+                .run("export", "chord-paper-ring", "--format", "animation")
+                .out();
+
+        assertTrue(svg.contains("class='halo'"));
+        Pattern.compile("class='(\\w+)'")
+                .matcher(svg)
+                .results()
+                .forEach(name -> assertTrue(svg.contains("." + name.group(1) + " {"), name.group(1)));
     }
 
     @Test
