@@ -22,9 +22,9 @@ final class TextWidth {
                 width += 0.36;
             } else if ("frt()[]{}/-".indexOf(c) >= 0) {
                 width += 0.45;
-            } else if ("mwMW@%—…".indexOf(c) >= 0) {
+            } else if ("mwMW@%—…".indexOf(c) >= 0 || c > 0x2e80) {
                 width += 0.98;
-            } else if (Character.isUpperCase(c) || c > 0x2e80) {
+            } else if (Character.isUpperCase(c)) {
                 width += 0.76;
             } else {
                 width += 0.63;

@@ -104,6 +104,14 @@ class ArrowPainterTest {
         assertEquals(along + 0.4, Math.atan2(head[1] - head[5], head[0] - head[4]), 0.01);
     }
 
+    @Test
+    void slantsAMessageWhoseEndIsUnknown() throws Exception {
+        List<Element> paths = elements(drawn(List.of(), new Arrow("Ping", "a", "b", 1, 1, Fate.UNSEEN)), "path");
+
+        double[] line = numbers(paths.get(1));
+        assertEquals(24, line[2] - line[0], 0.02);
+    }
+
     @ParameterizedTest
     @CsvSource({"ARRIVED, 0, false, false", "LOST, 12, true, false", "UNSEEN, 12, false, true"})
     void stopsShortUnlessTheMessageHasArrived(Fate fate, double gap, boolean hasCross, boolean hasCircle)
