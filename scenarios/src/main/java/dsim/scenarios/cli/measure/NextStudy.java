@@ -30,7 +30,7 @@ final class NextStudy {
 
     private final Scenario scenario;
     private final List<Long> seeds;
-    private final Duration firstLink;
+    private final Duration youngestJoin;
     private final Duration gap;
 
     /** The groups of peers, in the order of their starts. */
@@ -48,7 +48,7 @@ final class NextStudy {
     NextStudy(Command study, Scenario scenario, List<Joins.Times> times, List<Long> seeds) {
         this.scenario = scenario;
         this.seeds = seeds;
-        firstLink = Collections.max(times.stream().map(Joins.Times::firstLink).toList());
+        youngestJoin = Collections.max(times.stream().map(Joins.Times::youngest).toList());
         Duration join = Collections.max(times.stream().map(Joins.Times::whole).toList());
         gap = ROUNDED_TO.multipliedBy(Math.max(1, (long) Math.ceil(MARGIN * join.toNanos() / ROUNDED_TO.toNanos())));
         groups = scenario.groups().stream()
@@ -59,11 +59,11 @@ final class NextStudy {
         words = new ArrayList<>(study.words());
     }
 
-    /** Whether more than a tenth of the peers start before the previous peer has a link. */
+    /** Whether more than a tenth of the peers start before the previous peer has joined. */
     boolean areStartsTooClose() {
         List<Duration> starts = starts();
         long tooEarly = IntStream.range(1, starts.size())
-                .filter(i -> starts.get(i).minus(starts.get(i - 1)).compareTo(firstLink) <= 0)
+                .filter(i -> starts.get(i).minus(starts.get(i - 1)).compareTo(youngestJoin) <= 0)
                 .count();
         return 10 * tooEarly > starts.size();
     }

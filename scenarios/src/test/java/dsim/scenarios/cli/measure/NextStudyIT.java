@@ -85,6 +85,36 @@ class NextStudyIT {
         assertEquals(List.of(), next(study));
     }
 
+    @Test
+    void theGapCoversAJoinThatGoesOnAfterItsFirstLink() throws IOException {
+        peers("for other in neighbours[:1]: print('add', 'p' + other); time.sleep(1.9)", "");
+
+        String command = next(study("s.yaml --seeds 1..2")).get(0);
+
+        assertTrue(command.contains("nodes.p.start.every=2.9s"), command);
+    }
+
+    @Test
+    void aLargeStudyWithTooFewChoicesAlsoGetsALaterStopIfItNeedsOne() throws IOException {
+        peers("", "");
+        lab.write("server.py", SERVER.replace("choice(ends)", "choice(ends + 9 * sorted(set(ends)))"));
+
+        String command = next(study("s.yaml --seeds 1..2 --sizes 60 --set stop.at=5.75s"))
+                .get(0);
+
+        assertTrue(command.contains("stop.at=7s"), command);
+    }
+
+    @Test
+    void peersThatHaveAllExitedGetNeitherANoNorACommand() throws IOException {
+        peers("", "time.sleep(3); sys.exit()");
+
+        JsonNode study = study("s.yaml --seeds 1..2");
+
+        assertEquals("untested", study.at("/overlays/0/verdictQuoted").asString());
+        assertEquals(List.of(), next(study));
+    }
+
     private void peers(String beforeLinks, String afterLinks) throws IOException {
         lab.write("server.py", SERVER);
         lab.write("peer.py", """
