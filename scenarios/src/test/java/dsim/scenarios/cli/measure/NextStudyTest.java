@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithms.gossip.study.Joins;
@@ -59,6 +60,19 @@ class NextStudyTest {
         next.letEnoughPeersJoin();
 
         assertEquals(expected, options(next));
+    }
+
+    @Test
+    void replacesTheUsersOwnStopAndNamesThatChange() {
+        NextStudy next = study("""
+            stop: {at: 50s}
+            nodes: {seed: {run: gossip-seed}, p: {run: gossip-peer, count: 50, start: {every: 2s}}}
+            """, 5, "--set stop.at=50s");
+
+        next.letEnoughPeersJoin();
+
+        assertEquals("--set stop.at=101s", options(next));
+        assertTrue(next.explanation().endsWith("It stops later."), next.explanation());
     }
 
     @Test
