@@ -43,7 +43,7 @@ class FailurePageTest {
             Commands other = new Commands(receiver);
 
             assertThat(PageRecord.extract(page(name))).isEqualTo(PageRecord.extract(page("run.html")));
-            assertThat(page(name)).contains("dsim replay " + name);
+            assertThat(page(name)).contains("<pre>dsim replay " + name + "</pre>");
             assertThat(PageRecord.isOfSearch(page(name))).isTrue();
             other.run("replay " + name).assertSays(ExitCode.OK);
             assertThat(other.digest("run " + name)).isEqualTo(digest);
