@@ -1,6 +1,7 @@
 package dsim.check;
 
 import dsim.actor.Address;
+import dsim.document.Numbers;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -177,9 +178,10 @@ final class Call {
 
     @Override
     public String toString() {
+        double from = Numbers.inSeconds(beginNanos);
         return node.host() + " " + words() + (hasFailed ? " -> failed" : "")
                 + (end == Long.MAX_VALUE
-                        ? String.format(Locale.ROOT, " (from %.3f s)", beginNanos / 1e9)
-                        : String.format(Locale.ROOT, " (%.3f to %.3f s)", beginNanos / 1e9, endNanos / 1e9));
+                        ? String.format(Locale.ROOT, " (from %.3f s)", from)
+                        : String.format(Locale.ROOT, " (%.3f to %.3f s)", from, Numbers.inSeconds(endNanos)));
     }
 }

@@ -77,7 +77,7 @@ record Evidence(Party process, TraceEvent source, Property.Event event) {
 
     /** Describes what the node did, such as {@code decided x at 1.000 s ('the value is x')}. */
     String action() {
-        return shortened(event.toString()) + " at " + Numbers.fixed(atNanos() / 1e9, 3) + " s"
+        return shortened(event.toString()) + " at " + Numbers.fixed(Numbers.inSeconds(atNanos()), 3) + " s"
                 + (event.line().isEmpty() ? "" : " ('" + event.line() + "')");
     }
 

@@ -8,6 +8,7 @@ import dsim.algorithms.raft.RaftObservation.SteppedDown;
 import dsim.check.Condition;
 import dsim.check.Measurement;
 import dsim.check.RoleTracker;
+import dsim.document.Numbers;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
  * The leader of the highest term. A leader of an earlier term is deposed, whether it knows that or not (section 5.1).
  */
 final class CurrentLeader implements RoleTracker, StateSink {
-    private static final double NANOS = 1e9;
 
     /** Several only if election safety is violated. */
     private final Set<Address> leaders = new LinkedHashSet<>();
@@ -96,6 +96,7 @@ final class CurrentLeader implements RoleTracker, StateSink {
 
     /** {@code raft.leaderless}, in seconds. */
     Measurement leaderless() {
-        return Measurement.of(1, leaderlessNanos / NANOS, ImmutableMap.of("longest", longestNanos / NANOS));
+        return Measurement.of(
+                1, Numbers.inSeconds(leaderlessNanos), ImmutableMap.of("longest", Numbers.inSeconds(longestNanos)));
     }
 }

@@ -44,11 +44,11 @@ final class SlowLaps implements ReportObserver, MessageSink {
         for (Deployment.NodeGroup<Ring.Config> group : run.groups()) {
             long timeoutNanos = group.config().coordinatorWithin().toNanos();
             if (lapNanos >= timeoutNanos && group.nodes().contains(starter)) {
-                advice = ImmutableList.of(
-                        Emphasis.OBSTACLE.of("A lap of the ring takes " + Numbers.seconds(lapNanos / 1e9)
-                                + ", but " + starter.host() + " waits only " + Numbers.seconds(timeoutNanos / 1e9)
-                                + " before it starts a new election. Raise nodes." + group.name()
-                                + ".params.coordinator-within."));
+                advice = ImmutableList.of(Emphasis.OBSTACLE.of("A lap of the ring takes "
+                        + Numbers.seconds(Numbers.inSeconds(lapNanos))
+                        + ", but " + starter.host() + " waits only " + Numbers.seconds(Numbers.inSeconds(timeoutNanos))
+                        + " before it starts a new election. Raise nodes." + group.name()
+                        + ".params.coordinator-within."));
             }
         }
     }

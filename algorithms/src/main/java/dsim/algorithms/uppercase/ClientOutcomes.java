@@ -57,7 +57,8 @@ final class ClientOutcomes implements ReportObserver, StateSink {
         for (Deployment.NodeGroup<ClientConfig> group : run.groups()) {
             if (since != null && group.nodes().contains(event.node())) {
 
-                String words = outcome + " after " + Numbers.seconds((event.timeNanos() - since) / 1e9) + detail;
+                String words =
+                        outcome + " after " + Numbers.seconds(Numbers.inSeconds(event.timeNanos() - since)) + detail;
                 Outcome shared =
                         new Outcome(group.config().transport().toString(), words, event.subject() instanceof Answered);
                 clients.computeIfAbsent(shared, first -> new LinkedHashSet<>())

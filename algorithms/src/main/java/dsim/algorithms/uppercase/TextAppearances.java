@@ -125,7 +125,7 @@ final class TextAppearances implements Function<TraceEvent, Map<Address, Appeara
         }
         rows.add(new Row(event.timeNanos(), client, outcome));
         Table table = Table.of("", "The request of " + client, rows)
-                .words("", "time", row -> Numbers.fixed(row.atNanos() / 1e9, 3) + " s")
+                .words("", "time", row -> Numbers.fixed(Numbers.inSeconds(row.atNanos()), 3) + " s")
                 .words("", "where", Row::place)
                 .words("", "event", Row::action)
                 .build();

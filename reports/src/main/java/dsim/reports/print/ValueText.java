@@ -40,7 +40,7 @@ final class ValueText {
         } else if (value instanceof Value.Estimate estimate) {
             return estimate(estimate);
         } else if (value instanceof Value.Time time) {
-            return Numbers.grouped(time.nanos() / 1e9, 3);
+            return Numbers.grouped(Numbers.inSeconds(time.nanos()), 3);
         } else if (value instanceof Value.Total total) {
             return total(total);
         } else if (value instanceof Value.Rows rows) {

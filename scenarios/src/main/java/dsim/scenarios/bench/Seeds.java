@@ -1,5 +1,6 @@
 package dsim.scenarios.bench;
 
+import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -65,7 +66,7 @@ public final class Seeds {
         double elapsed = 0;
         while (elapsed < seconds) {
             operations += run.advance();
-            elapsed = (System.nanoTime() - begun) / 1e9;
+            elapsed = Numbers.inSeconds(System.nanoTime() - begun);
         }
         return operations / elapsed;
     }

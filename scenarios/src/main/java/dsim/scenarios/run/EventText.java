@@ -3,6 +3,7 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
+import dsim.document.Numbers;
 import dsim.fault.FaultKind;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.ProgramObservation;
@@ -69,7 +70,7 @@ public final class EventText {
                 Locale.ROOT,
                 "%8d %13.6f  %-6s %-12s %s",
                 event.index(),
-                event.timeNanos() / 1e9,
+                Numbers.inSeconds(event.timeNanos()),
                 isSomebody(event.node()) ? event.node().host() : "",
                 kind(event),
                 join(

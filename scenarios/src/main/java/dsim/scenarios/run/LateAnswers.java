@@ -3,7 +3,6 @@ package dsim.scenarios.run;
 import com.google.common.collect.ImmutableSet;
 import dsim.document.Answer;
 import dsim.document.Emphasis;
-import dsim.document.Numbers;
 import dsim.fault.FaultKind;
 import dsim.network.DropReason;
 import dsim.scenarios.compile.Timeout;
@@ -65,7 +64,7 @@ final class LateAnswers implements TraceSink {
 
         String sentence() {
             return "After "
-                    + Numbers.seconds(timeout.length().toNanos() / 1e9) + ", " + request.from
+                    + FaultText.time(timeout.length()) + ", " + request.from
                     + " stops waiting, although "
                     + (travelling.equals(request) ? "its message to " : "the answer of ") + request.to
                     + " is still on its way (that timeout is " + timeout.path() + ").";

@@ -189,7 +189,7 @@ public final class Reception implements TraceSink {
         if (lagNanos == 0) {
             return "";
         }
-        return "The detector fell " + Numbers.seconds(lagNanos / 1e9) + " behind the feed"
+        return "The detector fell " + Numbers.seconds(Numbers.inSeconds(lagNanos)) + " behind the feed"
                 + (config.url().isPresent()
                         ? ", because this machine or the line was too slow. Follow fewer pairs."
                         : ".");
@@ -205,9 +205,9 @@ public final class Reception implements TraceSink {
         if (gaps == 0) {
             return "";
         }
-        String ended = Numbers.seconds(endedGapNanos / 1e9);
+        String ended = Numbers.seconds(Numbers.inSeconds(endedGapNanos));
         String length = openGap.map(gap -> (gaps == 1 ? "" : ended + " and then ") + "from "
-                        + Numbers.seconds(gap.fromNanos() / 1e9) + " to the end")
+                        + Numbers.seconds(Numbers.inSeconds(gap.fromNanos())) + " to the end")
                 .orElse(ended + " in all");
         return "The prices had " + Numbers.counted(gaps, "gap") + ", " + length + " (" + (gaps == 1 ? "" : "first: ")
                 + listed.get(0).cause() + ").";

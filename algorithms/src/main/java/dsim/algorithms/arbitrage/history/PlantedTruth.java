@@ -10,6 +10,7 @@ import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
 import dsim.algorithms.pricefeed.protocol.FeedObservation.Planted;
 import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -26,8 +27,6 @@ import java.util.Set;
  * reported only once.
  */
 public final class PlantedTruth implements MessageSink {
-
-    private static final double NANOS = 1e9;
 
     private record Opportunity(Set<Quote> quotes, long atNanos) {}
 
@@ -139,12 +138,11 @@ public final class PlantedTruth implements MessageSink {
     }
 
     static Measurement longest(LongSummaryStatistics delaysNanos) {
+        double mean = Numbers.inSeconds(delaysNanos.getAverage());
+        double max = Numbers.inSeconds(delaysNanos.getMax());
         return delaysNanos.getCount() == 0
                 ? Measurement.NONE
-                : Measurement.of(
-                        delaysNanos.getCount(),
-                        delaysNanos.getMax() / NANOS,
-                        ImmutableMap.of("mean", delaysNanos.getAverage() / NANOS, "max", delaysNanos.getMax() / NANOS));
+                : Measurement.of(delaysNanos.getCount(), max, ImmutableMap.of("mean", mean, "max", max));
     }
 
     static Measurement ratio(long part, long whole) {

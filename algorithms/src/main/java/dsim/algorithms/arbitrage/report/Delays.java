@@ -51,7 +51,7 @@ record Delays(Sightings history) {
 
     private static String range(LongSummaryStatistics nanos) {
         return Stream.of(nanos.getMin(), nanos.getMax())
-                .map(each -> Numbers.seconds(each / 1e9))
+                .map(each -> Numbers.seconds(Numbers.inSeconds(each)))
                 .distinct()
                 .collect(Collectors.joining(" to "));
     }

@@ -27,7 +27,6 @@ import java.util.TreeMap;
  * failed.
  */
 public final class Fetches implements Condition, StateSink {
-    private static final double NANOS = 1e9;
     private final Map<Address, Long> startedAt = new LinkedHashMap<>();
     private final Set<Address> served = new HashSet<>();
     private final SortedMap<Failure, Long> failures = new TreeMap<>();
@@ -82,7 +81,7 @@ public final class Fetches implements Condition, StateSink {
     public Measurement duration() {
         return served.isEmpty()
                 ? Measurement.NONE
-                : Measurement.of(served.size(), longestNanos / NANOS)
+                : Measurement.of(served.size(), Numbers.inSeconds(longestNanos))
                         .without(Sets.difference(startedAt.keySet(), served));
     }
 

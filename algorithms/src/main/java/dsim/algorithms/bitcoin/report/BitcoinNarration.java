@@ -137,7 +137,7 @@ public final class BitcoinNarration {
     public static String reaction(PeerReacted reacted) {
         String peer = reacted.peer().name();
         String end = reacted.disconnectedAfter()
-                .map(after -> String.format(Locale.ROOT, " after %.3f s", after.toNanos() / 1e9))
+                .map(after -> String.format(Locale.ROOT, " after %.3f s", Numbers.inSeconds(after.toNanos())))
                 .orElse("");
         return switch (reacted.outcome()) {
             case REJECTED ->

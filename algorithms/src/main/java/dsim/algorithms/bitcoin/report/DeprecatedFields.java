@@ -20,6 +20,7 @@ import dsim.algorithms.bitcoin.script.Scripts;
 import dsim.algorithms.bitcoin.tamper.Tampering;
 import dsim.algorithms.bitcoin.validation.Coins;
 import dsim.algorithms.bitcoin.validation.Validation;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Value;
 import java.util.HexFormat;
@@ -80,7 +81,8 @@ public final class DeprecatedFields {
         fields.put("asked-for", reacted.wasRequested())
                 .put("announced", reacted.wasAnnounced())
                 .put("kept", reacted.retrieval().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        reacted.disconnectedAfter().ifPresent(after -> fields.put("disconnected-after-seconds", after.toNanos() / 1e9));
+        reacted.disconnectedAfter()
+                .ifPresent(after -> fields.put("disconnected-after-seconds", Numbers.inSeconds(after.toNanos())));
         return fields.buildOrThrow();
     }
 

@@ -4,12 +4,11 @@ import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.check.Measurement;
 import dsim.check.Metric;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 
 /** {@code chord.maintenance}: messages that repair the ring, for each live node and second. */
 public final class Maintenance implements Metric {
-
-    private static final double NANOS = 1e9;
 
     private long messages;
     private long live;
@@ -18,7 +17,7 @@ public final class Maintenance implements Metric {
 
     @Override
     public void on(TraceEvent event) {
-        nodeSeconds += live * (event.timeNanos() - sinceNanos) / NANOS;
+        nodeSeconds += Numbers.inSeconds(live * (event.timeNanos() - sinceNanos));
         sinceNanos = event.timeNanos();
         switch (event.kind()) {
             case START -> live++;

@@ -63,7 +63,8 @@ public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign
         String earlier =
                 rounds.followsSmallerRound() ? " An earlier round with fewer slaves had already moved the clocks." : "";
         return rounds.largest()
-                .map(round -> "In the round at " + Numbers.seconds(round.atNanos() / 1e9) + ", the average of the "
+                .map(round -> "In the round at " + Numbers.seconds(Numbers.inSeconds(round.atNanos()))
+                        + ", the average of the "
                         + round.differences().size() + " differences is " + signed(round.average())
                         + ". Each correction is this average minus the clock's difference." + earlier);
     }
@@ -80,7 +81,7 @@ public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign
                 .sorted(Map.Entry.comparingByValue())
                 .toList();
         String held = "The master completes " + Numbers.counted(count, "round")
-                + (count == 1 ? "" : ", the last at " + Numbers.seconds(attendance.lastNanos() / 1e9));
+                + (count == 1 ? "" : ", the last at " + Numbers.seconds(Numbers.inSeconds(attendance.lastNanos())));
         if (absent.isEmpty()) {
             return held + ".";
         }

@@ -11,6 +11,7 @@ import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.MessageSink;
@@ -31,7 +32,6 @@ public final class ClockChart implements ReportObserver, MessageSink {
     private static final int READINGS_MAX = 1500;
 
     private static final double MILLIS = 1e6;
-    private static final double NANOS = 1e9;
 
     private final Map<Address, List<Reading>> clocks = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
     private final TrueClocks history;
@@ -122,7 +122,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
     }
 
     private static Series line(String name, List<Reading> readings, boolean hasArea) {
-        double[] at = values(readings, reading -> reading.timeNanos() / NANOS);
+        double[] at = values(readings, reading -> Numbers.inSeconds(reading.timeNanos()));
         double[] offsets = values(readings, reading -> reading.offsetNanos() / MILLIS);
         return !hasArea || readings.stream().noneMatch(Reading::hasBound)
                 ? Series.line(name, at, offsets)

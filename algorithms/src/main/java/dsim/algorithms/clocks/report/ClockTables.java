@@ -16,7 +16,7 @@ public final class ClockTables {
     private ClockTables() {}
 
     public static Value seconds(Duration duration) {
-        return new Value.Quantity(duration.toNanos() / 1e9, 6, "s");
+        return new Value.Quantity(Numbers.inSeconds(duration.toNanos()), 6, "s");
     }
 
     static String names(Collection<Address> clocks) {

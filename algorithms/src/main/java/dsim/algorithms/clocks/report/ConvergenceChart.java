@@ -10,6 +10,7 @@ import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
@@ -23,8 +24,6 @@ import java.util.TreeMap;
  * its scale.
  */
 public final class ConvergenceChart implements ReportObserver {
-
-    private static final double NANOS = 1e9;
 
     /** The clocks are together once their spread has fallen to this share of the largest spread. */
     private static final double TOGETHER = 0.05;
@@ -96,8 +95,8 @@ public final class ConvergenceChart implements ReportObserver {
             toEnd.add(new Reading(Math.min(endNanos, nowNanos), last.offsetNanos(), last.boundNanos()));
             chart.with(Series.steps(
                     node.host(),
-                    ClockChart.values(toEnd, each -> each.timeNanos() / NANOS),
-                    ClockChart.values(toEnd, each -> each.offsetNanos() / NANOS)));
+                    ClockChart.values(toEnd, each -> Numbers.inSeconds(each.timeNanos())),
+                    ClockChart.values(toEnd, each -> Numbers.inSeconds(each.offsetNanos()))));
         });
         return ImmutableList.of(chart.build());
     }

@@ -111,7 +111,8 @@ public final class ElectionHistory implements TraceSink {
     private String statement(ObservedElection election, Prediction prediction) {
         return elections.size() == 1
                 ? prediction.formula() + " = " + prediction.cost()
-                : "election " + (elections.indexOf(election) + 1) + " at " + Numbers.grouped(election.atNanos / 1e9, 3)
+                : "election " + (elections.indexOf(election) + 1) + " at "
+                        + Numbers.grouped(Numbers.inSeconds(election.atNanos), 3)
                         + " s, " + prediction.formula() + " = "
                         + ElectionCost.text(prediction.cost().total().all()) + " messages";
     }

@@ -10,6 +10,7 @@ import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.protocol.ElectionObservation.Withdrew;
 import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -30,8 +31,6 @@ public final class LeaderlessPeriods implements StateSink {
 
     public static final Aggregate<LeaderlessPeriods> OF_RUN =
             new Aggregate<>(shared -> new LeaderlessPeriods(shared.of(Leadership.OF_RUN)));
-
-    private static final double NANOS = 1e9;
 
     /** An election has died out if no node waits for its result, and no node has reported a step of it for so long. */
     private static final long SILENCE_NANOS = 5_000_000_000L;
@@ -130,10 +129,10 @@ public final class LeaderlessPeriods implements StateSink {
                 ? Measurement.NONE
                 : Measurement.of(
                         nanos.getCount(),
-                        nanos.getMax() / NANOS,
+                        Numbers.inSeconds(nanos.getMax()),
                         ImmutableMap.of(
-                                "min", nanos.getMin() / NANOS,
-                                "mean", nanos.getAverage() / NANOS,
-                                "max", nanos.getMax() / NANOS));
+                                "min", Numbers.inSeconds(nanos.getMin()),
+                                "mean", Numbers.inSeconds(nanos.getAverage()),
+                                "max", Numbers.inSeconds(nanos.getMax())));
     }
 }

@@ -32,7 +32,8 @@ public record GreetingAnswer(Greetings history) implements PassiveObserver {
                 .orElse("The GCD lists " + Numbers.counted(replies.size(), "member") + ", and " + who + " gets "
                         + Numbers.counted(first.answers(), "answer") + ".");
         String time = first.tookNanos().isPresent()
-                ? "The client finishes " + Numbers.seconds(first.tookNanos().getAsLong() / 1e9) + " after its start."
+                ? "The client finishes "
+                        + Numbers.seconds(Numbers.inSeconds(first.tookNanos().getAsLong())) + " after its start."
                 : "The client does not finish.";
         long answers = clients.stream().mapToLong(Client::answers).sum();
         String together = "Together, the " + Numbers.counted(clients.size(), "client") + " get "

@@ -14,6 +14,7 @@ import dsim.algorithms.gossip.protocol.GossipWorkload;
 import dsim.algorithms.gossip.protocol.PeerConfig;
 import dsim.algorithms.gossip.protocol.SeedConfig;
 import dsim.codec.Transport;
+import dsim.document.Numbers;
 import dsim.network.Link;
 import dsim.network.Loss;
 import java.time.Duration;
@@ -41,7 +42,6 @@ public record GossipTheory(
         boolean hasRequests,
         ImmutableSet<Departure> departures) {
 
-    private static final double NANOS = 1e9;
     private static final double LN2 = StrictMath.log(2);
     private static final int ITERATIONS = 10_000;
 
@@ -240,7 +240,7 @@ public record GossipTheory(
     }
 
     private static double seconds(Duration duration) {
-        return duration.toNanos() / NANOS;
+        return Numbers.inSeconds(duration.toNanos());
     }
 
     private static String number(double number) {

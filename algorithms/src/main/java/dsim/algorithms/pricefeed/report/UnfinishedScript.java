@@ -42,7 +42,7 @@ public final class UnfinishedScript implements ReportObserver, StateSink {
                 .filter(group -> group.nodes().stream().anyMatch(Sets.difference(begun, finished)::contains))
                 .flatMap(group -> group.config().script().stream())
                 .map(script -> Emphasis.PROBLEM.of("The run is too short for the feed's whole script, which takes "
-                        + Numbers.seconds(script.length().toNanos() / 1e9) + "."))
+                        + Numbers.seconds(Numbers.inSeconds(script.length().toNanos())) + "."))
                 .collect(ImmutableList.toImmutableList());
     }
 }

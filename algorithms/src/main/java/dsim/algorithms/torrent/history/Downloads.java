@@ -9,6 +9,7 @@ import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.check.Measurement;
+import dsim.document.Numbers;
 import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
@@ -24,7 +25,6 @@ import java.util.function.ToLongFunction;
 /** The downloads of a run: when each node joined, had the whole file and left, and how much it has sent. */
 public final class Downloads implements MessageSink {
 
-    private static final double NANOS = 1e9;
     private static final long NEVER = Long.MAX_VALUE;
 
     public static final class Member {
@@ -61,12 +61,12 @@ public final class Downloads implements MessageSink {
 
         /** The time from joining to the last piece. */
         public double seconds() {
-            return (completedAt - joinedAt) / NANOS;
+            return Numbers.inSeconds(completedAt - joinedAt);
         }
 
         /** How long it was there until a time. */
         public double presence(long untilNanos) {
-            return Math.max(0, Math.min(leftAt, untilNanos) - joinedAt) / NANOS;
+            return Numbers.inSeconds(Math.max(0, Math.min(leftAt, untilNanos) - joinedAt));
         }
     }
 
@@ -169,10 +169,10 @@ public final class Downloads implements MessageSink {
                 .filter(party -> !party.hasFile())
                 .collect(ImmutableMap.toImmutableMap(Distribution.Party::name, party -> timeOf(party.nodes())));
         long complete = members.values().stream().filter(Member::isComplete).count();
+        OptionalDouble last = OptionalDouble.of(Numbers.inSeconds(lastCompletedAt));
         return complete == 0
                 ? new Measurement(0, OptionalDouble.empty(), /* isParted= */ false, parts)
-                : new Measurement(complete, OptionalDouble.of(lastCompletedAt / NANOS), /* isParted= */ false, parts)
-                        .without(unfinished);
+                : new Measurement(complete, last, /* isParted= */ false, parts).without(unfinished);
     }
 
     private double timeOf(List<Address> group) {
@@ -181,7 +181,7 @@ public final class Downloads implements MessageSink {
         }
         return members(group).stream()
                 .filter(Member::isComplete)
-                .mapToDouble(member -> member.completedAt / NANOS)
+                .mapToDouble(member -> Numbers.inSeconds(member.completedAt))
                 .max()
                 .orElse(Double.NaN);
     }

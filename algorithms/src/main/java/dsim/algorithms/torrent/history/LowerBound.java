@@ -5,6 +5,7 @@ import dsim.algorithms.torrent.history.Distribution.Party;
 import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.check.Condition;
 import dsim.check.Judged;
+import dsim.document.Numbers;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
@@ -19,8 +20,6 @@ import java.util.Optional;
  * download.
  */
 public final class LowerBound implements Condition, StateSink {
-
-    private static final double NANOS = 1e9;
 
     private final Distribution distribution;
     private final Map<Address, Double> downloadSeconds = new HashMap<>();
@@ -40,7 +39,7 @@ public final class LowerBound implements Condition, StateSink {
     public void on(TraceEvent event) {
         if (event.subject() instanceof Completed && !isBeaten && downloadSeconds.containsKey(event.node())) {
             completed++;
-            double seconds = event.timeNanos() / NANOS;
+            double seconds = Numbers.inSeconds(event.timeNanos());
             double bound = Math.max(
                     distribution.earliest(completed), Objects.requireNonNull(downloadSeconds.get(event.node())));
             isBeaten = seconds < bound;

@@ -5,6 +5,7 @@ import dsim.algorithm.Deployment;
 import dsim.algorithms.torrent.history.Distribution.Party;
 import dsim.algorithms.torrent.protocol.FileTransfer;
 import dsim.algorithms.torrent.protocol.SwarmConfig;
+import dsim.document.Numbers;
 import dsim.fault.Fault;
 import java.time.Duration;
 import java.util.Locale;
@@ -13,8 +14,6 @@ import java.util.function.Supplier;
 
 /** The predictions of theory for the distribution of a file. The README of the folder names the sources. */
 public final class SwarmTheory {
-
-    private static final double NANOS = 1e9;
 
     private SwarmTheory() {}
 
@@ -145,7 +144,7 @@ public final class SwarmTheory {
         }
 
         private static double seconds(Duration duration) {
-            return duration.toNanos() / NANOS;
+            return Numbers.inSeconds(duration.toNanos());
         }
 
         /** Whether arrivals that last so long lead to this state. */

@@ -33,7 +33,6 @@ final class TransferReport implements LiveObserver {
     private static final long WINDOW_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final double MEGA = 1e6;
-    private static final double NANOS = 1e9;
     private static final String SILENT = "has not answered";
 
     private record Sample(long atNanos, long bytes) {}
@@ -156,7 +155,7 @@ final class TransferReport implements LiveObserver {
         while (!samples.isEmpty() && samples.getFirst().atNanos < lastAt - WINDOW_NANOS) {
             samples.removeFirst();
         }
-        double seconds = Math.max(1, Math.min(WINDOW_NANOS, lastAt - joinedAt)) / NANOS;
+        double seconds = Numbers.inSeconds(Math.max(1, Math.min(WINDOW_NANOS, lastAt - joinedAt)));
         double rate = samples.stream().mapToLong(Sample::bytes).sum() / seconds;
         if (isComplete()) {
             return Optional.of(new WorkDone(
@@ -196,7 +195,7 @@ final class TransferReport implements LiveObserver {
 
     @Override
     public ImmutableList<Section> sections() {
-        double seconds = (lastAt - joinedAt) / NANOS;
+        double seconds = Numbers.inSeconds(lastAt - joinedAt);
         return ImmutableList.of(
                 answer(),
                 Facts.of(

@@ -7,6 +7,7 @@ import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
 import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.StateSink;
@@ -57,7 +58,7 @@ public final class RaceChart implements ReportObserver, StateSink {
         if (event.subject() instanceof Joined joined && joined.missing() > 0 && !downloads.containsKey(event.node())) {
             Group group = groups.computeIfAbsent(event.node().host().replaceFirst("\\d+$", ""), name -> new Group());
             if (group.seconds.isEmpty()) {
-                group.seconds.add(event.timeNanos() / 1e9);
+                group.seconds.add(Numbers.inSeconds(event.timeNanos()));
             }
             group.piecesNeeded += joined.missing();
             downloads.put(event.node(), new Download(group, new BitSet()));
@@ -65,7 +66,7 @@ public final class RaceChart implements ReportObserver, StateSink {
             Download download = downloads.get(event.node());
             if (download != null && !download.pieces().get(completed.piece())) {
                 download.pieces().set(completed.piece());
-                download.group().seconds.add(event.timeNanos() / 1e9);
+                download.group().seconds.add(Numbers.inSeconds(event.timeNanos()));
             }
         }
     }

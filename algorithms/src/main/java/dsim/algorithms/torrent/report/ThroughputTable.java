@@ -12,6 +12,7 @@ import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Column;
+import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Table;
@@ -51,7 +52,8 @@ public final class ThroughputTable implements ReportObserver, MessageSink {
                             && toClient.latency() instanceof Latency.Constant there
                             && toServer.latency() instanceof Latency.Constant back
                             && there.latencyNanos() + back.latencyNanos() > 0
-                    ? Optional.of(new Path(loss.probability(), (there.latencyNanos() + back.latencyNanos()) / 1e9))
+                    ? Optional.of(
+                            new Path(loss.probability(), Numbers.inSeconds(there.latencyNanos() + back.latencyNanos())))
                     : Optional.empty();
         }
 

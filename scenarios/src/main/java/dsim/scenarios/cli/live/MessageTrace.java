@@ -1,6 +1,7 @@
 package dsim.scenarios.cli.live;
 
 import com.google.common.base.CharMatcher;
+import dsim.document.Numbers;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.PrintWriter;
@@ -15,8 +16,8 @@ record MessageTrace(PrintWriter out) implements TraceSink {
     public void on(TraceEvent event) {
         boolean isSent = event.kind() == TraceEvent.Kind.SEND;
         if (isSent || event.kind() == TraceEvent.Kind.DELIVER) {
-            String line = String.format(
-                    Locale.ROOT, "%9.3f s  %s %s", event.timeNanos() / 1e9, isSent ? ">" : "<", event.subject());
+            double seconds = Numbers.inSeconds(event.timeNanos());
+            String line = String.format(Locale.ROOT, "%9.3f s  %s %s", seconds, isSent ? ">" : "<", event.subject());
             out.println(CharMatcher.inRange(' ', '~').negate().replaceFrom(line, '?'));
             out.flush();
         }

@@ -53,7 +53,8 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
             return when + ", when " + words(inA.get(at)) + ".";
         }
         return when + ", when " + words(inA.get(at)) + " in " + (delay > 0 ? nameOfA : nameOfB) + ". In "
-                + (delay > 0 ? nameOfB : nameOfA) + ", that happened " + Numbers.seconds(Math.abs(delay) / 1e9)
+                + (delay > 0 ? nameOfB : nameOfA) + ", that happened "
+                + Numbers.seconds(Numbers.inSeconds(Math.abs(delay)))
                 + " later.";
     }
 

@@ -307,7 +307,7 @@ final class ElectionCounter {
             participants = live.size();
         }
         if (secondsToAgree.isEmpty() && isAgreed()) {
-            secondsToAgree = Optional.of((nowNanos - beginNanos) / 1e9);
+            secondsToAgree = Optional.of(Numbers.inSeconds(nowNanos - beginNanos));
         }
         boolean isQuiet = !traffic.hasMessageUnderWay() && isAgreed();
         quietSinceNanos = isQuiet ? OptionalLong.of(quietSinceNanos.orElse(nowNanos)) : OptionalLong.empty();

@@ -2,6 +2,7 @@ package dsim.scenarios.measure.sweep;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.MetricDefinition;
+import dsim.document.Numbers;
 import dsim.fault.Fault;
 import dsim.fault.Target;
 import dsim.reports.stats.MeanInterval;
@@ -34,7 +35,7 @@ public record SweepPoint(
                 return OptionalDouble.of(
                         switch (total) {
                             case EVENTS -> (double) run.events();
-                            case VIRTUAL_TIME -> run.virtualNanos() / 1e9;
+                            case VIRTUAL_TIME -> Numbers.inSeconds(run.virtualNanos());
                             case UNMATCHED_RULES, UNHASHED_FILES ->
                                 run.value(name).orElse(0);
                         });
@@ -74,7 +75,7 @@ public record SweepPoint(
                 .flatMap(group ->
                         group.algorithm().timeout(whole, group.program().config()).stream())
                 .max(Comparator.naturalOrder())
-                .map(timeout -> timeout.toNanos() / 1e9)
+                .map(timeout -> Numbers.inSeconds(timeout.toNanos()))
                 .orElse(0.0);
     }
 

@@ -94,7 +94,7 @@ final class StepText {
     }
 
     static String time(long nanos) {
-        return Numbers.grouped(nanos / 1e9, 3) + " s";
+        return Numbers.grouped(Numbers.inSeconds(nanos), 3) + " s";
     }
 
     /**
@@ -197,7 +197,8 @@ final class StepText {
         } else if (message.is(Kind.SEND)) {
             notes.add(faults.isHeldByTcp(message) ? "TCP waits to repeat it" : "still on its way");
         } else if (message.isLate) {
-            notes.add("sent " + Numbers.seconds((message.atNanos() - message.origin.atNanos()) / 1e9) + " ago");
+            notes.add("sent " + Numbers.seconds(Numbers.inSeconds(message.atNanos() - message.origin.atNanos()))
+                    + " ago");
         }
         if (countsRepetitions(message)) {
             notes.add((message.repetitions > message.repetitionsInPhase ? "at least " : "")

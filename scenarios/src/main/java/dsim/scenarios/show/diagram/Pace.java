@@ -1,6 +1,7 @@
 package dsim.scenarios.show.diagram;
 
 import com.google.common.collect.ImmutableList;
+import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -138,7 +139,7 @@ final class Pace {
     }
 
     private static double idleMillis(long nanos, boolean isAfterCaption) {
-        double millis = Math.min(IDLE_MILLIS_MAX, IDLE_MILLIS * StrictMath.sqrt(nanos / 1e9));
+        double millis = Math.min(IDLE_MILLIS_MAX, IDLE_MILLIS * StrictMath.sqrt(Numbers.inSeconds(nanos)));
         return isAfterCaption ? Math.max(READING_MILLIS, millis) : millis;
     }
 

@@ -16,6 +16,7 @@ import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Verack;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Version;
 import dsim.algorithms.bitcoin.protocol.NetAddress;
 import dsim.algorithms.bitcoin.protocol.client.ClientObservation.PeerFailed;
+import dsim.document.Numbers;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -251,6 +252,7 @@ final class PeerConnection {
     }
 
     static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toNanos() / 1e9).replace(".0 s", " s");
+        return String.format(Locale.ROOT, "%.1f s", Numbers.inSeconds(time.toNanos()))
+                .replace(".0 s", " s");
     }
 }
