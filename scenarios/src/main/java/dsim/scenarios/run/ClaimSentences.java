@@ -64,7 +64,7 @@ final class ClaimSentences {
             case BYTES -> Numbers.counted(Math.round(value), "byte");
             case SECONDS -> Numbers.seconds(value);
             case MILLISECONDS -> Numbers.seconds(value / 1e3);
-            case NANOSECONDS -> Numbers.seconds(Numbers.inSeconds(value));
+            case NANOSECONDS -> Numbers.seconds(value / 1e9);
             case RATIO -> Numbers.percent(value);
         };
     }

@@ -138,7 +138,7 @@ public final class PlantedTruth implements MessageSink {
     }
 
     static Measurement longest(LongSummaryStatistics delaysNanos) {
-        double mean = Numbers.inSeconds(delaysNanos.getAverage());
+        double mean = delaysNanos.getAverage() / 1e9;
         double max = Numbers.inSeconds(delaysNanos.getMax());
         return delaysNanos.getCount() == 0
                 ? Measurement.NONE

@@ -132,7 +132,7 @@ public final class LeaderlessPeriods implements StateSink {
                         Numbers.inSeconds(nanos.getMax()),
                         ImmutableMap.of(
                                 "min", Numbers.inSeconds(nanos.getMin()),
-                                "mean", Numbers.inSeconds(nanos.getAverage()),
+                                "mean", nanos.getAverage() / 1e9,
                                 "max", Numbers.inSeconds(nanos.getMax())));
     }
 }
