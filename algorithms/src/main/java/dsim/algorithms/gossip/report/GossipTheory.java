@@ -151,8 +151,9 @@ public record GossipTheory(
     }
 
     private static String workload(GossipWorkload workload) {
-        double first = seconds(workload.first());
-        double last = first + (workload.messages() - 1) * seconds(workload.gossipEvery());
+        double first = Numbers.inSeconds(workload.first().toNanos());
+        double every = Numbers.inSeconds(workload.gossipEvery().toNanos());
+        double last = first + (workload.messages() - 1) * every;
         return text(
                 "a peer originates messages %s s after joining (%s)",
                 workload.messages() == 1 ? number(first) : number(first) + " to " + number(last),
@@ -213,8 +214,8 @@ public record GossipTheory(
     }
 
     private Optional<String> liveness(Duration every) {
-        double period = seconds(every);
-        double answer = seconds(config.detection().countAfter());
+        double period = Numbers.inSeconds(every.toNanos());
+        double answer = Numbers.inSeconds(config.detection().countAfter().toNanos());
         if (isLossless()) {
             return onlyIf(
                     !hasAny(Departure.QUICK_RESTART, Departure.EARLY_CRASH, Departure.FALSE_DEATH),
@@ -237,10 +238,6 @@ public record GossipTheory(
         double miss = 1 - (1 - lost) * (1 - lost);
         double all = StrictMath.pow(miss, config.detection().misses());
         return (1 - all) / ((1 - miss) * all);
-    }
-
-    private static double seconds(Duration duration) {
-        return Numbers.inSeconds(duration.toNanos());
     }
 
     private static String number(double number) {

@@ -135,16 +135,13 @@ public final class SwarmTheory {
                     || run.has(Fault.class)) {
                 return Optional.empty();
             }
+            double seconds = Numbers.inSeconds(within.toNanos());
             SteadyState steady = new SteadyState(
-                    party.nodes().size() / seconds(within),
-                    1 / seconds(stay.get()),
+                    party.nodes().size() / seconds,
+                    1 / Numbers.inSeconds(stay.get().toNanos()),
                     party.up() / distribution.bits(),
                     party.down() / distribution.bits());
-            return steady.isReachedIn(seconds(within)) ? Optional.of(steady) : Optional.empty();
-        }
-
-        private static double seconds(Duration duration) {
-            return Numbers.inSeconds(duration.toNanos());
+            return steady.isReachedIn(seconds) ? Optional.of(steady) : Optional.empty();
         }
 
         /** Whether arrivals that last so long lead to this state. */
