@@ -62,6 +62,7 @@ class StoredFilesTest {
     private static final String TWENTIETH = "0.19.0";
     private static final String TWENTY_FIRST = "0.20.0";
     private static final String TWENTY_SECOND = "0.21.0";
+    private static final String TWENTY_THIRD = "0.22.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     /** The files of each release that replay as identical, and need no program. */
@@ -173,6 +174,7 @@ class StoredFilesTest {
                     .putAll(TWENTIETH, "three", "three/events.jsonl", "split-brain")
                     .putAll(TWENTY_FIRST, "three", "three/events.jsonl", "three.html", "late-listed-node")
                     .putAll(TWENTY_SECOND, "three", "three/events.jsonl", "three.html", "unix-times")
+                    .putAll(TWENTY_THIRD, "three", "three/events.jsonl", "three.html")
                     .build();
 
     @TempDir
@@ -414,6 +416,15 @@ class StoredFilesTest {
                 .assertSays(ExitCode.OK, "identical: ");
     }
 
+    @Test
+    void includeThePageOfAHunt() {
+        Shell.Said said = run("replay", TWENTY_THIRD + "/hunt-election-1.html", "--json");
+
+        JsonNode report = JsonMapper.shared().readTree(said.out());
+        assertEquals(ExitCode.OK, said.exitCode(), said.err());
+        assertEquals("fail", report.path("verdict").asString());
+    }
+
     /** Replays a record, asserts that the replay is identical and passes, and returns its JSON report. */
     private JsonNode identicalReplay(String release, String... arguments) {
         Shell.Said said = Shell.in(provide(release))
@@ -481,7 +492,8 @@ class StoredFilesTest {
                 NINETEENTH,
                 TWENTIETH,
                 TWENTY_FIRST,
-                TWENTY_SECOND
+                TWENTY_SECOND,
+                TWENTY_THIRD
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -511,7 +523,8 @@ class StoredFilesTest {
                 NINETEENTH,
                 TWENTIETH,
                 TWENTY_FIRST,
-                TWENTY_SECOND
+                TWENTY_SECOND,
+                TWENTY_THIRD
             })
     void includeAJournalThatOpens(String release) {
         run("replay", release + "/journal.jsonl")
