@@ -1,11 +1,11 @@
 package dsim.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.algorithm.AlgorithmProvider;
 import java.io.BufferedReader;
-import dsim.scenarios.testkit.Journals;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -98,7 +99,10 @@ class SparkIT {
         String expected = text(here);
 
         Process there = sweep("there", longRuns, "--on", master);
-        Journals.awaitLines(there, directory.resolve("there"), "dice", 40);
+        Path journal = directory.resolve("there/dsim-sweeps/dice.jsonl"); // it grows with each finished run
+        while (Files.notExists(journal) || Files.readAllLines(journal).size() <= 40) {
+            assertFalse(there.waitFor(5, TimeUnit.MILLISECONDS), "the sweep has ended");
+        }
         Process worker = daemons.get(1);
         worker.descendants().forEach(ProcessHandle::destroyForcibly); // its executor
         worker.destroyForcibly();
