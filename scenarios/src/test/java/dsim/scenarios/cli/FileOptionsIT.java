@@ -145,8 +145,9 @@ class FileOptionsIT {
     @MethodSource("outputs")
     void anEditedOutputSurvives(String command, String option) throws IOException {
         Path outputs = Files.createDirectory(directory.resolve("outputs"));
-        String target = "outputs/result" + (command.equals("run") && option.equals("--out") ? " --log json" : "");
-        write(command, option, target);
+        String target = "outputs/result" + (option.equals("--svg") ? ".svg" : "")
+                + (command.equals("run") && option.equals("--out") ? " --log json" : "");
+        boolean lacksFigure = write(command, option, target).err().contains("has no figure");
         Random random = new Random((command + option).hashCode());
         List<String> edited = new ArrayList<>();
         for (Path file : filesIn(outputs)) {
@@ -154,7 +155,8 @@ class FileOptionsIT {
             bytes[random.nextInt(bytes.length)] ^= 1;
             edited.add(read(Files.write(file, bytes).toString()));
         }
-        assertEquals(command.equals("playground"), edited.isEmpty(), "only the playground needs -Pdist");
+        assertEquals(command.equals("playground") || lacksFigure, edited.isEmpty(), "only the playground needs -Pdist");
+        assertFalse(lacksFigure && command.matches("run|replay|measure powerlaw"), "these reports have a figure");
 
         write(command, option, target);
 
@@ -178,6 +180,18 @@ class FileOptionsIT {
                     .assertSays(0);
             return dsim(command + " " + arguments(command, option).replace("PEER", peer) + " " + option + " " + target);
         }
+    }
+
+    @Test
+    void anEditedFigureInAFolderSurvives() throws IOException {
+        dsim("run small.yaml --svg figures/").assertSays(0);
+        Path figure = filesIn(directory.resolve("figures")).get(0);
+        String edited = Files.readString(figure) + MINE;
+        Files.writeString(figure, edited);
+
+        dsim("run small.yaml --svg figures/").assertSays(0);
+
+        assertEquals(edited, read(figure.toString().replace(".svg", "-old1.svg")));
     }
 
     @Test
