@@ -1,5 +1,0 @@
-/** Deprecated names that forward to {@link dsim.codec}. */
-@NullMarked
-package dsim.wire;
-
-import org.jspecify.annotations.NullMarked;
