@@ -104,6 +104,23 @@ class BitcoinCommandTest {
         assertTrue(JSON.writeValueAsString(tampering).contains("block-script-verify-flag-failed"));
     }
 
+    /** The file ends with the lock time of the coinbase, which the merkle root covers. */
+    @Test
+    void listsTheViolationsOfABlockInJson() throws IOException {
+        writeRegtest("chain.blk", 1);
+        byte[] bytes = Files.readAllBytes(directory.resolve("chain.blk"));
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(directory.resolve("chain.blk"), bytes);
+
+        JsonNode broken =
+                JSON.readTree(live("--offline chain.blk --height 1 --no-tamper --json").out());
+        JsonNode sound = json("--offline shipped --network regtest --height 1");
+
+        assertEquals("bad-txnmrklroot", broken.at("/rules/0/reasons/0/reject").asString(), broken.toString());
+        assertEquals(0, sound.requiredAt("/rules/0/reasons").size());
+        assertTrue(sound.requiredAt("/block/pow-ok").asBoolean());
+    }
+
     @Test
     void reportsABlockWithOnlyACoinbase() {
         String out = words(live("--offline shipped --network regtest --height 1"));

@@ -1,7 +1,8 @@
 package dsim.algorithms.bitcoin.report;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
-import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Reject;
 import dsim.algorithms.bitcoin.protocol.client.ClientObservation.PeerReacted;
 import dsim.algorithms.bitcoin.protocol.client.ClientObservation.SubmissionFailed;
@@ -9,7 +10,10 @@ import dsim.algorithms.bitcoin.protocol.client.ClientObservation.Submitting;
 import dsim.algorithms.bitcoin.protocol.client.Failure;
 import dsim.algorithms.bitcoin.protocol.peer.PeerObservation.BlockRejected;
 import dsim.document.Column;
+import dsim.document.Numbers;
+import dsim.document.Section;
 import dsim.document.Table;
+import dsim.document.Value;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
@@ -28,8 +32,7 @@ public final class Reactions implements StateSink {
             Address peer,
             String version,
             String reaction,
-            Optional<Hash256> hash,
-            Optional<String> reject,
+            Optional<PeerReacted> reacted,
             Optional<String> reason,
             String details) {}
 
@@ -68,7 +71,6 @@ public final class Reactions implements StateSink {
                     "not-submitted",
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty(),
                     Failure.withoutGuess(failed.sentence())));
         }
     }
@@ -89,15 +91,18 @@ public final class Reactions implements StateSink {
         rows.add(new Row(
                 reacted.peer(),
                 reacted.offer(),
-                reacted.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                Optional.of(reacted.hash()),
-                reject,
+                word(reacted.outcome()),
+                Optional.of(reacted),
                 reason,
                 (isLostInCrash
                                 ? reacted.peer().name() + " has crashed before its verdict"
                                 : BitcoinNarration.reaction(reacted))
                         + own.map(rejected -> "; its log says: " + rejected.evidence())
                                 .orElse("")));
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     int count() {
@@ -149,7 +154,7 @@ public final class Reactions implements StateSink {
     private String verdict(Row row) {
         return row.reason
                 .map(reason -> "rejected: " + reason)
-                .orElse(row.hash.isEmpty() ? "not submitted: " + row.details : row.details);
+                .orElse(row.reacted.isEmpty() ? "not submitted: " + row.details : row.details);
     }
 
     Table table() {
@@ -157,10 +162,32 @@ public final class Reactions implements StateSink {
                 .words("peer", "peer", row -> row.peer.name())
                 .words("block", "version", Row::version)
                 .words("reaction", "reaction", Row::reaction)
-                .words("hash", "", Row::hash)
-                .words("reject", "", Row::reject)
+                .words("hash", "", row -> row.reacted.map(PeerReacted::hash))
+                .words(
+                        "reject",
+                        "",
+                        row -> row.reacted.flatMap(PeerReacted::reject).map(Reject::reason))
                 .words("reason", "", Row::reason)
                 .with(Column.below("sentence", "details"), Row::details)
                 .build();
+    }
+
+    /** Adds JSON fields to each row of the {@link #table}, for the facts that its details give only in words. */
+    Section conduct() {
+        return new Value.Fields(() -> ImmutableMap.of(
+                        "peers",
+                        Lists.transform(
+                                rows, row -> row.reacted.map(Reactions::conduct).orElse(ImmutableMap.of()))))
+                .asSection();
+    }
+
+    private static ImmutableMap<String, Object> conduct(PeerReacted reacted) {
+        ImmutableMap.Builder<String, Object> fields = ImmutableMap.<String, Object>builder()
+                .put("asked-for", reacted.wasRequested())
+                .put("announced", reacted.wasAnnounced())
+                .put("kept", word(reacted.retrieval()));
+        reacted.disconnectedAfter()
+                .ifPresent(after -> fields.put("disconnected-after-seconds", Numbers.inSeconds(after.toNanos())));
+        return fields.buildOrThrow();
     }
 }
