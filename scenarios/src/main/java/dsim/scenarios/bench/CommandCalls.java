@@ -1,10 +1,8 @@
 package dsim.scenarios.bench;
 
 import com.google.common.collect.ImmutableList;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -109,27 +107,11 @@ final class CommandCalls implements Workload.Execution {
                 seeds);
     }
 
-    /**
-     * The arguments of a hunt with the same runs in every build. Release 0.2.0 has no variations, and no such option.
-     */
     private static ImmutableList<String> hunt(Engine engine, String... options) {
-        ImmutableList.Builder<String> arguments = ImmutableList.<String>builder()
-                .add("hunt", example(engine, "chaos.yaml"))
-                .add(options);
-        try {
-            Process help = new CommandCalls(engine, ImmutableList.of("hunt", "--help"), 1)
-                    .command
-                    .redirectOutput(ProcessBuilder.Redirect.PIPE)
-                    .start();
-            try (BufferedReader lines = help.inputReader(StandardCharsets.UTF_8)) {
-                if (lines.lines().anyMatch(line -> line.contains(NO_VARIATIONS))) {
-                    arguments.add(NO_VARIATIONS);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return arguments.build();
+        return ImmutableList.<String>builder()
+                .add("hunt", example(engine, "chaos.yaml"), NO_VARIATIONS)
+                .add(options)
+                .build();
     }
 
     static CommandCalls pythonGrade(Engine engine, int students) {
