@@ -23,11 +23,16 @@
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>dsim.jar</include>
+        <include>dsim-javadoc.jar</include>
         <include>dsim-junit.jar</include>
         <include>dsim-library.jar</include>
         <include>dsim-sources.jar</include>
         <include>dsim.classlist</include>
       </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${scenarios}/target/javadoc</directory>
+      <outputDirectory>javadoc</outputDirectory>
     </fileSet>
     <!-- The manual, in the layout of the repository, with the sources to which it links. -->
     <fileSet>

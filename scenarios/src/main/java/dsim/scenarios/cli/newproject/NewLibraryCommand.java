@@ -41,10 +41,12 @@ public final class NewLibraryCommand implements Callable<Integer> {
     static NewDirectory.Content repository() {
         Path jar = ProjectRepository.programJar("dsim-library.jar");
         Path sources = ProjectRepository.programJar("dsim-sources.jar");
+        Path javadoc = ProjectRepository.programJar("dsim-javadoc.jar");
         return root -> {
             ProjectRepository repository = new ProjectRepository(root, "dsim-library", BuildVersion.number());
             repository.addJar(jar, ".jar");
             repository.addJar(sources, "-sources.jar");
+            repository.addJar(javadoc, "-javadoc.jar");
             repository.addPom(GUAVA);
         };
     }

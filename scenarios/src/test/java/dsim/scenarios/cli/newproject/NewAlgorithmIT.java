@@ -56,7 +56,7 @@ class NewAlgorithmIT {
                                         .split(File.pathSeparator, -1))
                                 .map(entry -> Path.of(entry).toUri().toString())
                                 .collect(Collectors.joining(" ")));
-        for (String name : new String[] {"dsim.jar", "dsim-junit.jar", "dsim-sources.jar"}) {
+        for (String name : new String[] {"dsim.jar", "dsim-junit.jar", "dsim-sources.jar", "dsim-javadoc.jar"}) {
             new JarOutputStream(Files.newOutputStream(directory.resolve(name)), manifest).close();
         }
         return directory.resolve("dsim.jar");
