@@ -13,13 +13,13 @@ import dsim.scenarios.hunt.shrink.Variations;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.run.FailureStory;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.run.seeds.PlannedFaultsOnly;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.trace.TraceSink;
 import java.io.FileNotFoundException;
@@ -85,7 +85,7 @@ record TestScenario(
     /** Judges a seed. The result is empty if the thread is interrupted. */
     Optional<Judgement> judge(Seed seed) {
         TraceSink interruption = event -> stopIfInterrupted();
-        FinishedRun drawn = new SimulatedRun(withSeed(seed, interruption), interruption)
+        RunResult drawn = new SimulatedRun(withSeed(seed, interruption), interruption)
                 .plannedFaults(plannedFaults())
                 .explain();
         return Judgement.of(
@@ -136,8 +136,8 @@ record TestScenario(
         if (result.outcome() == Status.FAIL) {
             throw new AssertionError(
                     FailureStory.exceptionFirst(result).stream()
-                            .map(verdict -> verdict.name() + " failed at " + RunReport.time(verdict.atNanos()) + ": "
-                                    + RunReport.explanation(verdict))
+                            .map(verdict -> verdict.name() + " failed at " + RunText.time(verdict.atNanos()) + ": "
+                                    + RunText.explanation(verdict))
                             .collect(Collectors.joining("\n")),
                     judgement.decisive().thrown().orElse(null));
         } else if (result.outcome() == Status.VACUOUS && scenario.chaos().isEmpty()) {
@@ -150,7 +150,7 @@ record TestScenario(
         return new RunReport(result).document().summary()
                 + result.verdicts().stream()
                         .filter(Verdict::isVacuous)
-                        .map(verdict -> "\n" + verdict.name() + ": " + RunReport.explanation(verdict))
+                        .map(verdict -> "\n" + verdict.name() + ": " + RunText.explanation(verdict))
                         .collect(Collectors.joining());
     }
 }

@@ -21,7 +21,7 @@ import dsim.random.Seed;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.IgnoredSettings;
 import dsim.scenarios.program.Variation;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.run.seeds.SeedList;
 import java.util.ArrayList;

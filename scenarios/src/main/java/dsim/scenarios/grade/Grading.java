@@ -18,7 +18,7 @@ import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Duty;
 import dsim.scenarios.program.StalledException;
 import dsim.scenarios.program.Variation;
-import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.run.judge.Ending;
@@ -265,7 +265,7 @@ public final class Grading {
         Evidence.FinalStates endings = new Evidence.FinalStates();
 
         int planned = scenario.faults().entries().size();
-        FinishedRun drawn = evaluate(aimed(scenario), planned, ofDrawn, endings);
+        RunResult drawn = evaluate(aimed(scenario), planned, ofDrawn, endings);
         boolean isEndless = drawn.ending() == Ending.EVENT_LIMIT || drawn.ending() == Ending.OTHER_LIMIT;
         Judgement judgement = Judgement.ofEachCheck(
                         scenario,
@@ -279,20 +279,20 @@ public final class Grading {
                 Evidence.of(judgement, scenario, endings),
                 incidents.first(),
                 CheckResult.in(judgement.result()),
-                JudgedDuties.of(drawn.with(judgement.result()), submission.checksWithPoints()),
+                JudgedDuties.of(judgement.result(), drawn, submission.checksWithPoints()),
                 incidents.idleRules());
     }
 
     /** Makes one run within the limit of processor time. */
-    private FinishedRun evaluate(Scenario scenario, int planned, Incidents incidents, TraceSink... listeners) {
+    private RunResult evaluate(Scenario scenario, int planned, Incidents incidents, TraceSink... listeners) {
         TimeLimit limit = new TimeLimit(plan.runLimit());
-        FinishedRun run = new SimulatedRun(
+        RunResult run = new SimulatedRun(
                         scenario,
                         Stream.concat(Stream.of(events, incidents, limit), Stream.of(listeners))
                                 .toArray(TraceSink[]::new))
                 .plannedFaults(planned)
                 .evaluate();
-        limit.check(run.result(), Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
+        limit.check(run, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         return run;
     }
 

@@ -5,9 +5,8 @@ import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.hunt.Evidence;
 import dsim.scenarios.program.Duty;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,13 +29,15 @@ final class JudgedDuties {
     /**
      * The duties of a finished run. None passes if the run was not the test that the scenario plans.
      *
+     * @param result the result that decides the seed
+     * @param drawn the run with the seed's random faults, whose checkers have judged duties
      * @param checks the checks with points, by their position in the scenario
      */
-    static ImmutableList<Duty> of(FinishedRun run, Map<Integer, Duty> checks) {
-        RunResult result = run.result();
-        List<Duty> all = new ArrayList<>(run.duties());
+    static ImmutableList<Duty> of(RunResult result, RunResult drawn, Map<Integer, Duty> checks) {
+
+        List<Duty> all = new ArrayList<>(drawn.duties());
         checks.forEach((index, duty) -> all.add(judged(duty, result.verdicts().get(index))));
-        Optional<String> doubt = doubt(result, run.plannedFaults());
+        Optional<String> doubt = doubt(result, drawn.plannedFaults());
         return all.stream()
                 .map(duty -> duty.status() == Status.PASS && doubt.isPresent()
                         ? duty.judged(Status.VACUOUS, doubt.get())
@@ -47,7 +48,7 @@ final class JudgedDuties {
     private static Duty judged(Duty duty, Verdict verdict) {
         if (verdict.holds()) {
             return verdict.isVacuous()
-                    ? duty.judged(Status.VACUOUS, RunReport.explanation(verdict))
+                    ? duty.judged(Status.VACUOUS, RunText.explanation(verdict))
                     : duty.judged(Status.PASS, "");
         }
         return new Duty(
@@ -55,7 +56,7 @@ final class JudgedDuties {
                 duty.name(),
                 duty.points(),
                 Status.FAIL,
-                RunReport.explanation(verdict),
+                RunText.explanation(verdict),
                 Optional.of(verdict.atNanos()),
                 verdict.node().equals(TraceEvent.noNode())
                         ? ImmutableList.of()

@@ -7,9 +7,9 @@ import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.scenarios.program.process.ProcessorTime;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.schema.Quantity;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceEvent;
@@ -68,7 +68,7 @@ final class TimeLimit implements StepListener {
     void check(RunResult result, Optional<String> exit) {
         if (isExceeded) {
             throw new ProgramException("seed " + result.scenario().seed() + " had reached only "
-                    + RunReport.time(result.virtualNanos()) + " after " + Quantity.DURATION.text(limit.toNanos())
+                    + RunText.time(result.virtualNanos()) + " after " + Quantity.DURATION.text(limit.toNanos())
                     + " of processor time and " + Numbers.counted(messages, "message") + " (--for allows more)" + place
                     + exit.map(text -> "; " + text).orElse(""));
         }

@@ -11,10 +11,10 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.StepListener;
 import dsim.scenarios.program.check.ProgramAlgorithm;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.List;
@@ -85,7 +85,7 @@ final class BusyWrites implements StepListener {
     private String comparedWith(RunResult whole) {
         String writes = Ascii.toLowerCase(
                 ProgramSettings.Writes.RANDOM.in(scenario.seed()).name());
-        return writes + " TCP writes keep a program busy, so the run was ended at " + RunReport.time(nowNanos)
+        return writes + " TCP writes keep a program busy, so the run was ended at " + RunText.time(nowNanos)
                 + ", after " + Numbers.counted(events, "event") + ". With whole writes, the complete run has "
                 + Numbers.counted(whole.events(), "event")
                 + ". The program probably expects one message from each recv, and retries at once";

@@ -12,10 +12,10 @@ import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.run.seeds.RunOutcome;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.run.trail.EarlyExits;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
@@ -126,7 +126,7 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
     private static String lack(RunResult vacuous) {
         Stream<String> untested = vacuous.verdicts().stream()
                 .filter(Verdict::isVacuous)
-                .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunReport.explanation(verdict));
+                .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunText.explanation(verdict));
         String reason = Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
         return String.join(
                 " ", Iterables.concat(EarlyExits.in(vacuous.sections()).sentences(), List.of(reason)));

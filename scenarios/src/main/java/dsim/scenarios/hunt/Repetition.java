@@ -2,12 +2,12 @@ package dsim.scenarios.hunt;
 
 import dsim.random.Seed;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.EventText;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.text.EventText;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class Repetition {
             if (events.size() == EVENTS_MAX) {
                 throw new RunStoppedException("enough events");
             }
-            events.add(EventText.words(event) + " at " + RunReport.time(event.timeNanos()));
+            events.add(EventText.words(event) + " at " + RunText.time(event.timeNanos()));
         });
         return events;
     }

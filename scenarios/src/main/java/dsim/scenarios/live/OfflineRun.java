@@ -6,7 +6,7 @@ import dsim.algorithm.MessageFile;
 import dsim.scenarios.live.judge.UntestedChecks;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -31,12 +31,11 @@ public final class OfflineRun {
      *
      * @param node the node that receives the messages
      */
-    public static <M> FinishedRun of(Scenario scenario, Address node, MessageFile<M> file, TraceSink... sinks) {
+    public static <M> RunResult of(Scenario scenario, Address node, MessageFile<M> file, TraceSink... sinks) {
         ImmutableList<PlannedAction> messages = file.arrivals().stream()
                 .map(arrival -> new PlannedAction(
                         Duration.between(file.origin(), arrival.at()), arrival.message(), ImmutableList.of(node)))
                 .collect(ImmutableList.toImmutableList());
-        FinishedRun run = new SimulatedRun(scenario.withWorkload(messages), sinks).explain();
-        return run.with(UntestedChecks.excuseAll(run.result()));
+        return UntestedChecks.excuseAll(new SimulatedRun(scenario.withWorkload(messages), sinks).explain());
     }
 }

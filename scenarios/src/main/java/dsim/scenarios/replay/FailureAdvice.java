@@ -11,8 +11,8 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.random.Seed;
 import dsim.scenarios.run.FailureStory;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.workspace.Workspace;
 import java.math.RoundingMode;
@@ -60,8 +60,8 @@ public final class FailureAdvice {
     }
 
     static String sentence(Verdict failure) {
-        return "The check '" + failure.name() + "' has failed at " + RunReport.time(failure.atNanos()) + ": "
-                + RunReport.explanation(failure).replaceFirst("\\.?$", ".");
+        return "The check '" + failure.name() + "' has failed at " + RunText.time(failure.atNanos()) + ": "
+                + RunText.explanation(failure).replaceFirst("\\.?$", ".");
     }
 
     /** Reduces a report to its verdict and its failure, so that a node's story above it stays on the screen. */

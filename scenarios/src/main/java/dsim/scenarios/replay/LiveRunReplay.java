@@ -12,7 +12,7 @@ import dsim.scenarios.live.recording.ObserverClock;
 import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.live.report.LiveRunReport;
 import dsim.scenarios.live.report.LiveSentences;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.storage.Correction;
 import dsim.scenarios.storage.Origin;
 import dsim.trace.TraceSink;

@@ -14,11 +14,10 @@ import dsim.document.Value;
 import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.show.diagram.Moment;
 import dsim.scenarios.show.diagram.MomentReport;
@@ -40,7 +39,7 @@ public final class MomentReplay {
     private final Moment moment;
 
     /** A replay that is identical as far as its sentence says. */
-    public record Verified(FinishedRun run, String sentence) {}
+    public record Verified(RunResult run, String sentence) {}
 
     public MomentReplay(Scenario scenario, boolean isLive, long nanos) {
         this.nanos = nanos;
@@ -60,11 +59,10 @@ public final class MomentReplay {
         run.stored().results().number(Results.Key.of("virtualNanos")).ifPresent(end -> requireBefore((long) end));
         VerifiedPrefix prefix = new VerifiedPrefix(run.record(), nanos);
         again.listener(moment).listener(prefix);
-        FinishedRun finished = isWhole
+        RunResult finished = isWhole
                 ? again.explain()
                 : again.listener(new StopAfter(prefix::needed)).judge();
-        boolean isIdentical =
-                isWhole ? finished.result().digest().equals(run.record().digest()) : prefix.isIdentical();
+        boolean isIdentical = isWhole ? finished.digest().equals(run.record().digest()) : prefix.isIdentical();
         String sentence = "The replay is identical up to here: " + Numbers.grouped(prefix.events()) + " of "
                 + Numbers.counted(run.record().marks().events(), "event") + " are verified.";
         return isIdentical ? Optional.of(new Verified(finished, sentence)) : Optional.empty();
@@ -78,22 +76,20 @@ public final class MomentReplay {
         requireBefore(replay.result().run().virtualNanos());
         String sentence = "The replay is identical: all " + Numbers.counted(replay.steps(), "step") + " of the "
                 + (replay.brokenOff().isPresent() ? "truncated " : "") + "recording are verified.";
-        return replay.isIdentical()
-                ? Optional.of(new Verified(replay.result().finished(), sentence))
-                : Optional.empty();
+        return replay.isIdentical() ? Optional.of(new Verified(replay.result().run(), sentence)) : Optional.empty();
     }
 
     /** Reports round the end of a run, so the rounded time is accepted too. */
     private void requireBefore(long endNanos) {
-        if (nanos > endNanos && !RunReport.time(nanos).equals(RunReport.time(endNanos))) {
+        if (nanos > endNanos && !RunText.time(nanos).equals(RunText.time(endNanos))) {
             throw new UsageException("--until " + Quantity.DURATION.text(nanos) + ": the saved run ends at "
-                    + RunReport.time(endNanos) + ", so choose an earlier time");
+                    + RunText.time(endNanos) + ", so choose an earlier time");
         }
     }
 
     /** Describes some nodes, or all nodes if the set is empty. */
     public Document report(Verified verified, Set<String> nodes, Optional<SpaceTime> diagram) {
-        RunResult result = verified.run().result();
+        RunResult result = verified.run();
         MomentReport state = new MomentReport(moment, result, nodes);
         List<Verdict> failed = failures(result);
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
@@ -108,7 +104,7 @@ public final class MomentReplay {
                 verified.sentence()));
         return new Document(
                 result.scenario().name() + ", seed " + result.scenario().seed().text() + ": the state at "
-                        + RunReport.time(nanos),
+                        + RunText.time(nanos),
                 Status.NONE,
                 "",
                 sections.build(),

@@ -8,7 +8,7 @@ import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.scenarios.live.recording.ObserverClock;
 import dsim.scenarios.live.recording.Recording;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.Scope;

@@ -13,8 +13,8 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.live.Step;
 import dsim.scenarios.live.recording.ReplayedRecording;
-import dsim.scenarios.run.Replay;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.record.Replay;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.storage.Results;
 import dsim.trace.Digest;
 import java.util.List;
@@ -128,7 +128,7 @@ public final class ReplayReport {
                 Facts.fact(
                         "recorded",
                         Numbers.counted(replay.steps(), "step") + " in "
-                                + RunReport.time(divergence.again().virtualNanos()) + ", "
+                                + RunText.time(divergence.again().virtualNanos()) + ", "
                                 + replay.brokenOff().orElse("digest " + divergence.digest())),
                 Facts.fact(
                         "now",
@@ -168,8 +168,7 @@ public final class ReplayReport {
         Step recorded = difference.recorded();
         return ImmutableList.of(
                 Facts.topLevel(Facts.fact(
-                        "step",
-                        recorded.node() + " at " + RunReport.time(recorded.atNanos()) + ": " + recorded.input())),
+                        "step", recorded.node() + " at " + RunText.time(recorded.atNanos()) + ": " + recorded.input())),
                 new Listing(
                         "recordedEffects",
                         "Recorded effects",

@@ -12,11 +12,11 @@ import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.hunt.Suspect;
 import dsim.scenarios.hunt.cause.Investigation;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.run.advice.RunInputs;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.report.RunReport;
+import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.storage.EditHistory;
 import dsim.scenarios.workspace.Workspace;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
         if (Files.isRegularFile(SavedFile.locate(workspace, given))) { // a pipe cannot be read again
             List<Command> looks = FailureAdvice.commands(workspace, given, result());
             looks.forEach(report::next);
-            if (Investigation.needsHunt(verification.finished())) {
+            if (Investigation.needsHunt(verification.replay().again())) {
                 report.next(FailureAdvice.hunt(workspace, given.toString(), result()));
             }
             if (looks.isEmpty()) {
@@ -92,7 +92,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
     }
 
     private RunReport report() {
-        return new RunReport(verification.finished()).charts(timeline);
+        return new RunReport(verification.replay().again()).charts(timeline);
     }
 
     private RunInputs inputs() {

@@ -2,12 +2,11 @@ package dsim.scenarios.replay;
 
 import com.google.common.collect.ImmutableList;
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.LogComparison;
-import dsim.scenarios.run.RecordFolder;
-import dsim.scenarios.run.Replay;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.LogComparison;
+import dsim.scenarios.run.record.RecordFolder;
+import dsim.scenarios.run.record.Replay;
 import dsim.scenarios.storage.Correction;
 import dsim.scenarios.storage.Results;
 import java.io.IOException;
@@ -18,9 +17,8 @@ import java.util.stream.Collectors;
  * A record together with the result of its replay.
  *
  * @param replay the comparison of the two runs
- * @param finished the new run
  */
-public record Verification(RecordedRun run, Replay replay, FinishedRun finished) {
+public record Verification(RecordedRun run, Replay replay) {
 
     /** Replays a record, without listeners. */
     public static Verification of(RecordedRun run) throws IOException {
@@ -31,8 +29,8 @@ public record Verification(RecordedRun run, Replay replay, FinishedRun finished)
     public static Verification of(RecordedRun run, SimulatedRun again) throws IOException {
         try (LogComparison log =
                 new LogComparison(run.log(), run.stored().origin().sameEvent())) {
-            FinishedRun finished = again.listener(log).explain();
-            return new Verification(run, Replay.of(run.record(), finished.result(), log), finished);
+            return new Verification(
+                    run, Replay.of(run.record(), again.listener(log).explain(), log));
         }
     }
 

@@ -1,6 +1,6 @@
 package dsim.scenarios.replay;
 
-import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.record.RunRecord;
 import dsim.trace.Digest;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;

@@ -4,8 +4,8 @@ import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
 import dsim.scenarios.replay.RecordingFile;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.workspace.Workspace;
 import dsim.trace.TraceSink;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class RecordingSource extends SavedSource {
 
     private RecordingFile.Model announced(RecordingFile.Model built) {
         workspace.report("this is a model of "
-                + (built.isCut() ? "the first " + RunReport.time(built.live().virtualNanos()) + " of " : "")
+                + (built.isCut() ? "the first " + RunText.time(built.live().virtualNanos()) + " of " : "")
                 + "the live run; see 'explain " + argument() + "'");
         return built;
     }
@@ -66,7 +66,7 @@ public final class RecordingSource extends SavedSource {
             if (replay.isModified()) {
                 throw new BrokenRecordException("the record was modified, and the run differs from it");
             }
-            return new Execution(replay.result().finished(), Divergence.of(replay));
+            return new Execution(replay.result().run(), Divergence.of(replay));
         });
     }
 

@@ -2,7 +2,6 @@ package dsim.scenarios.request;
 
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.replay.Divergence;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.trace.TraceSink;
@@ -16,12 +15,7 @@ public interface RepeatableRun {
      *
      * @param divergence the stored run, if the execution differs from it
      */
-    record Execution(FinishedRun run, Optional<Divergence> divergence) {
-
-        public RunResult result() {
-            return run.result();
-        }
-    }
+    record Execution(RunResult result, Optional<Divergence> divergence) {}
 
     /** A scenario that is simulated anew. */
     record Simulated(Scenario scenario, String definition) implements RepeatableRun {}

@@ -1,7 +1,7 @@
 package dsim.scenarios.request;
 
 import com.google.common.base.Suppliers;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.workspace.Workspace;

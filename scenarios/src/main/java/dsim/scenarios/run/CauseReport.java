@@ -13,6 +13,8 @@ import dsim.document.Value;
 import dsim.document.WordList;
 import dsim.fault.Fault;
 import dsim.fault.FaultReport;
+import dsim.scenarios.run.text.FaultText;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.run.trail.Causes;
 import dsim.scenarios.run.trail.Disturbance;
 import dsim.scenarios.run.trail.Disturbance.Noise;
@@ -35,7 +37,7 @@ record CauseReport(RunResult result, Causes causes) {
     Answer answer() {
         if (causes.passesAtNanos().isPresent()) {
             return Answer.of("The run was too short: with the planned length of "
-                    + RunReport.time(causes.passesAtNanos().getAsLong()) + ", "
+                    + RunText.time(causes.passesAtNanos().getAsLong()) + ", "
                     + (hasFailed()
                             ? "this check"
                             : "'" + causes.check().orElseThrow().name() + "'") + " passes.");
@@ -74,7 +76,7 @@ record CauseReport(RunResult result, Causes causes) {
     }
 
     private Optional<String> otherReason() {
-        return causes.otherVerdict().map(RunReport::explanation).map(CharMatcher.anyOf(". \n")::trimTrailingFrom);
+        return causes.otherVerdict().map(RunText::explanation).map(CharMatcher.anyOf(". \n")::trimTrailingFrom);
     }
 
     private boolean hasFailed() {

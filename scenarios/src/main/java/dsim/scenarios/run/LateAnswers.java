@@ -8,6 +8,7 @@ import dsim.network.DropReason;
 import dsim.scenarios.compile.Timeout;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.run.text.FaultText;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;

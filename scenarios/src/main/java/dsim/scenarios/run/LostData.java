@@ -5,6 +5,7 @@ import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.scenarios.program.ProgramObservation.Unsynced;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class LostData {
         if (event.subject() instanceof Unsynced loss) {
             hasPowerLoss = true;
             if (!loss.equals(Unsynced.NOTHING) && ++losses <= LISTED_MAX) {
-                listed.add("At " + RunReport.time(event.timeNanos()) + ", "
+                listed.add("At " + RunText.time(event.timeNanos()) + ", "
                         + event.node().host() + " " + loss + ".");
             }
         }

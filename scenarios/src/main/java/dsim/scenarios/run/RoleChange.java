@@ -2,7 +2,6 @@ package dsim.scenarios.run;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.scenarios.run.RunTimeline.Span;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,22 +16,22 @@ import java.util.Map;
 public record RoleChange(long atNanos, String role, ImmutableList<Address> holders) {
 
     /** The periods in which nodes held a role, sorted by end; open periods are last. */
-    public static ImmutableList<Span> spans(List<RoleChange> changes) {
-        ImmutableList.Builder<Span> spans = ImmutableList.builder();
+    public static ImmutableList<NodeSpan> spans(List<RoleChange> changes) {
+        ImmutableList.Builder<NodeSpan> spans = ImmutableList.builder();
         Map<String, Map<Address, Long>> holding = new LinkedHashMap<>();
         for (RoleChange change : changes) {
             Map<Address, Long> since = holding.computeIfAbsent(change.role(), any -> new LinkedHashMap<>());
             since.entrySet().removeIf(holder -> {
                 boolean isOver = !change.holders().contains(holder.getKey());
                 if (isOver) {
-                    spans.add(new Span(holder.getKey(), holder.getValue(), change.atNanos(), change.role()));
+                    spans.add(new NodeSpan(holder.getKey(), holder.getValue(), change.atNanos(), change.role()));
                 }
                 return isOver;
             });
             change.holders().forEach(holder -> since.putIfAbsent(holder, change.atNanos()));
         }
-        holding.forEach(
-                (role, since) -> since.forEach((node, from) -> spans.add(new Span(node, from, Long.MAX_VALUE, role))));
+        holding.forEach((role, since) ->
+                since.forEach((node, from) -> spans.add(new NodeSpan(node, from, Long.MAX_VALUE, role))));
         return spans.build();
     }
 }

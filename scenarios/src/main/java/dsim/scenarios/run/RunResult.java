@@ -10,12 +10,16 @@ import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Duty;
 import dsim.scenarios.run.judge.Ending;
+import dsim.scenarios.run.trail.Causes;
+import dsim.scenarios.run.trail.Trail;
 import dsim.trace.Digest;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of a run.
+ * The result of a simulated or live run that has ended.
  *
  * @param scenario the scenario
  * @param outcome passed, failed or vacuous
@@ -31,6 +35,11 @@ import java.util.Optional;
  * @param theory the theoretical results that apply to the run, one sentence each
  * @param warnings the limitations of the result, one sentence each
  * @param thrown the exception of an actor that ended the run
+ * @param ending how the run has ended
+ * @param plannedFaults the number of faults that the scenario lists; the later faults were drawn from the seed
+ * @param duties the duties that the checkers of programs have judged
+ * @param causes the causes of a failed or vacuous run, if dsim has searched for them
+ * @param trail the events that led to the first failure; empty if the run has not failed, or was not explained
  */
 public record RunResult(
         Scenario scenario,
@@ -45,7 +54,12 @@ public record RunResult(
         ImmutableList<Section> sections,
         ImmutableList<String> theory,
         ImmutableList<String> warnings,
-        Optional<Throwable> thrown) {
+        Optional<Throwable> thrown,
+        Ending ending,
+        int plannedFaults,
+        ImmutableList<Duty> duties,
+        Optional<Causes> causes,
+        ImmutableList<Trail.Row> trail) {
 
     /** The number of client requests with an outcome. */
     public long requests(ClientRequest.Outcome withOutcome) {
@@ -65,31 +79,34 @@ public record RunResult(
                 && Ending.mayChangeLater(scenario.claims().get(position), verdict, virtualNanos);
     }
 
-    /** This result with more sections before its own. */
-    RunResult withFirst(ImmutableList<Section> first) {
-        return withSections(Iterables.concat(first, sections));
+    /** Whether Ctrl-C or a listener has stopped the run. */
+    public boolean isInterrupted() {
+        return ending == Ending.INTERRUPTED;
     }
 
-    /** This result with a section after its own. */
-    RunResult withLast(Section last) {
-        return withSections(Iterables.concat(sections, ImmutableList.of(last)));
+    /** Returns this result; empty if the run was interrupted. */
+    public Optional<RunResult> unlessInterrupted() {
+        return isInterrupted() ? Optional.empty() : Optional.of(this);
     }
 
-    private RunResult withSections(Iterable<Section> all) {
-        return new RunResult(
-                scenario,
-                outcome,
-                digest,
-                marks,
-                virtualNanos,
-                verdicts,
-                ledger,
-                metrics,
-                roles,
-                ImmutableList.copyOf(all),
-                theory,
-                warnings,
-                thrown);
+    /**
+     * Returns the metrics of a run that has reached its end.
+     *
+     * @throws IllegalStateException if an exception, a limit or a listener has ended the run early
+     */
+    public ImmutableSortedMap<String, Measured> finalMetrics() {
+        if (!ending.hasFinalState()) {
+            throw new IllegalStateException(Iterables.getLast(verdicts).explanation(), thrown.orElse(null));
+        }
+        return metrics;
+    }
+
+    /** This result with another outcome and other verdicts. Internal: may change in any release. */
+    public RunResult withVerdicts(Status newOutcome, Iterable<Verdict> newVerdicts) {
+        Copy copy = new Copy(this);
+        copy.outcome = newOutcome;
+        copy.verdicts = ImmutableList.copyOf(newVerdicts);
+        return copy.build();
     }
 
     /** This result as a vacuous one, with further verdicts that say why. */
@@ -97,21 +114,86 @@ public record RunResult(
         return withVerdicts(Status.VACUOUS, Iterables.concat(verdicts, ImmutableList.copyOf(reasons)));
     }
 
-    /** This result with another outcome and other verdicts. Internal: may change in any release. */
-    public RunResult withVerdicts(Status newOutcome, Iterable<Verdict> newVerdicts) {
-        return new RunResult(
-                scenario,
-                newOutcome,
-                digest,
-                marks,
-                virtualNanos,
-                ImmutableList.copyOf(newVerdicts),
-                ledger,
-                metrics,
-                roles,
-                sections,
-                theory,
-                warnings,
-                thrown);
+    /** This result with the drawn faults counted as planned, so that its story lists all faults. */
+    public RunResult withAllFaultsPlanned() {
+        Copy copy = new Copy(this);
+        copy.plannedFaults = ledger.lines().size();
+        return copy.build();
+    }
+
+    /** This result with the metrics, warnings and duties that are known once all programs have ended. */
+    RunResult withFindings(
+            ImmutableSortedMap<String, Measured> allMetrics, List<String> allWarnings, List<Duty> judged) {
+        Copy copy = new Copy(this);
+        copy.metrics = allMetrics;
+        copy.warnings = ImmutableList.copyOf(allWarnings);
+        copy.duties = ImmutableList.copyOf(judged);
+        return copy.build();
+    }
+
+    /** This result with its causes and its trail. The sections that show them come before all other sections. */
+    RunResult withExplanation(Optional<Causes> found, List<Trail.Row> rows, List<Section> first) {
+        Copy copy = new Copy(this);
+        copy.causes = found;
+        copy.trail = ImmutableList.copyOf(rows);
+        copy.sections = ImmutableList.copyOf(Iterables.concat(first, sections));
+        return copy.build();
+    }
+
+    /** This result with more sections after its own. */
+    RunResult withLast(List<? extends Section> last) {
+        Copy copy = new Copy(this);
+        copy.sections = ImmutableList.copyOf(Iterables.concat(sections, last));
+        return copy.build();
+    }
+
+    /** The components that later steps of a run may replace. */
+    private static final class Copy {
+
+        private final RunResult original;
+        private Status outcome;
+        private ImmutableList<Verdict> verdicts;
+        private ImmutableSortedMap<String, Measured> metrics;
+        private ImmutableList<Section> sections;
+        private ImmutableList<String> warnings;
+        private int plannedFaults;
+        private ImmutableList<Duty> duties;
+        private Optional<Causes> causes;
+        private ImmutableList<Trail.Row> trail;
+
+        Copy(RunResult original) {
+            this.original = original;
+            outcome = original.outcome;
+            verdicts = original.verdicts;
+            metrics = original.metrics;
+            sections = original.sections;
+            warnings = original.warnings;
+            plannedFaults = original.plannedFaults;
+            duties = original.duties;
+            causes = original.causes;
+            trail = original.trail;
+        }
+
+        RunResult build() {
+            return new RunResult(
+                    original.scenario,
+                    outcome,
+                    original.digest,
+                    original.marks,
+                    original.virtualNanos,
+                    verdicts,
+                    original.ledger,
+                    metrics,
+                    original.roles,
+                    sections,
+                    original.theory,
+                    warnings,
+                    original.thrown,
+                    original.ending,
+                    plannedFaults,
+                    duties,
+                    causes,
+                    trail);
+        }
     }
 }

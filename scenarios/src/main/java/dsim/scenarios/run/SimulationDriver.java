@@ -34,7 +34,7 @@ final class SimulationDriver {
      * Runs the simulation, and lets the evaluator judge it. An actor's exception, a limit or an interruption ends the
      * run early, and becomes one more failed check.
      */
-    FinishedRun runToEnd(Simulation simulation, int plannedFaults) {
+    RunResult runToEnd(Simulation simulation, int plannedFaults) {
         evaluator.follow(simulation::faultReport);
         Ending ending;
         Optional<Abort> abort = Optional.empty();

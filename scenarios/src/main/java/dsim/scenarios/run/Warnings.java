@@ -11,7 +11,7 @@ import dsim.scenarios.program.check.ProgramOverlay;
 import java.util.List;
 
 /** Finds limitations of a result, such as checks that were never evaluated. */
-final class Warnings {
+public final class Warnings {
 
     private Warnings() {}
 
@@ -31,14 +31,14 @@ final class Warnings {
         return warnings.build();
     }
 
-    static ImmutableList<String> untested(List<Verdict> verdicts) {
+    public static ImmutableList<String> untested(List<Verdict> verdicts) {
         return verdicts.stream()
                 .filter(Verdict::isVacuous)
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + verdict.explanation())
                 .collect(ImmutableList.toImmutableList());
     }
 
-    static ImmutableList<String> unmeasured(Scenario scenario, ImmutableSortedMap<String, Measured> metrics) {
+    public static ImmutableList<String> unmeasured(Scenario scenario, ImmutableSortedMap<String, Measured> metrics) {
         ImmutableList.Builder<String> warnings = ImmutableList.builder();
         for (MetricDefinition measure : scenario.measures()) {
             Measured measured = metrics.get(measure.name());

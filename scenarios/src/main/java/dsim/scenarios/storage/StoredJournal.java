@@ -2,8 +2,8 @@ package dsim.scenarios.storage;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.storage.migration.RecordMigration;
 import dsim.scenarios.yaml.TextFile;
 import java.io.BufferedReader;

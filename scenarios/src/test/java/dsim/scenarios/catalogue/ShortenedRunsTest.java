@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.check.ClientRequest;
 import dsim.document.Status;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.testkit.Shell;
 import dsim.trace.TraceEvent;
 import java.io.IOException;

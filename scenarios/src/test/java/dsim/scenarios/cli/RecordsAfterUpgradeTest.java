@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.compile.Changes;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.storage.StoredRecord;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;

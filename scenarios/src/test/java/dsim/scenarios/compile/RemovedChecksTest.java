@@ -2,8 +2,8 @@ package dsim.scenarios.compile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

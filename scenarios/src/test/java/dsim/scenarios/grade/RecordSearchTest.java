@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.replay.RecordedRun;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.io.RandomAccessFile;

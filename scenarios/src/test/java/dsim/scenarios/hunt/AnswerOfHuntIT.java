@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Iterables;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.request.Resolver;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.testkit.PythonLab;
@@ -133,10 +132,9 @@ class AnswerOfHuntIT {
                 .valid()
                 .orThrow();
 
-        FinishedRun run = new SimulatedRun(scenario, EventBudget.farAbove(100)).evaluate();
+        RunResult result = new SimulatedRun(scenario, EventBudget.farAbove(100)).evaluate();
 
-        RunResult result = run.result();
-        assertEquals(Optional.empty(), run.unlessInterrupted());
+        assertEquals(Optional.empty(), result.unlessInterrupted());
         assertTrue(result.events() < 3000, result.events() + " events");
     }
 

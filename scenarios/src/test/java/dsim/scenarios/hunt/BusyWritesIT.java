@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.random.Seed;
 import dsim.scenarios.program.ProgramSettings;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;

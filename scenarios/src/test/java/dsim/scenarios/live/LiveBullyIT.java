@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ObjectArrays;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;

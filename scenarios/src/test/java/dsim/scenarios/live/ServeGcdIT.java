@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.Program;
 import java.io.BufferedReader;
 import java.io.IOException;

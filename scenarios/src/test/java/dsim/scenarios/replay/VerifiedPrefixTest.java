@@ -3,8 +3,8 @@ package dsim.scenarios.replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.actor.Address;
-import dsim.scenarios.run.RunPlan;
-import dsim.scenarios.run.RunRecord;
+import dsim.scenarios.run.record.RunPlan;
+import dsim.scenarios.run.record.RunRecord;
 import dsim.trace.Digest;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;

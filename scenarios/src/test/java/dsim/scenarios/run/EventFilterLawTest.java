@@ -11,6 +11,7 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.testkit.SmallerInputs;
 import dsim.trace.Digest;
 import dsim.trace.TraceEvent;
@@ -107,8 +108,7 @@ class EventFilterLawTest {
         RunResult filtered = ScenarioRun.of(scenario);
         RunResult unfiltered = new SimulatedRun(scenario)
                 .wrapChecks(sink -> sink instanceof Digest ? sink : new Unfiltered(sink))
-                .explain()
-                .released();
+                .explain();
 
         assertEquals(report(unfiltered), report(filtered), scenario.name() + ", seed " + scenario.seed());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.judge.Claim;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,8 +58,8 @@ class EventLimitTest {
                 + "expect: [{finally: leader-agreed}, {eventually: leader-agreed, after: restart}]"));
 
         assertEquals(
-                RunReport.explanation(run.verdicts().get(0)),
-                RunReport.explanation(run.verdicts().get(1)));
+                RunText.explanation(run.verdicts().get(0)),
+                RunText.explanation(run.verdicts().get(1)));
     }
 
     @Test

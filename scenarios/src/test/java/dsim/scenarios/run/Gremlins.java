@@ -15,7 +15,7 @@ import dsim.scenarios.registry.AlgorithmRegistry;
 import java.time.Duration;
 
 /** An algorithm that violates determinism as its parameter says, from one second of virtual time on. */
-final class Gremlins {
+public final class Gremlins {
 
     /** What gremlins say. */
     record Word(int number) {}
@@ -58,7 +58,7 @@ final class Gremlins {
 
     private Gremlins() {}
 
-    static Scenario scenario(String name, String yaml) {
+    public static Scenario scenario(String name, String yaml) {
         return new ScenarioReader(REGISTRY).read(name + ".yaml", yaml).orThrow();
     }
 

@@ -106,6 +106,6 @@ class MessageBalanceTest {
                 """), recorder);
 
         assertEquals(1, count(run, "dropped"));
-        assertTrue(recorder.diagram(FinishedRun.ofReleased(run)).names().contains("refused"));
+        assertTrue(recorder.diagram(run).names().contains("refused"));
     }
 }

@@ -8,6 +8,7 @@ import dsim.document.Status;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.judge.Ending;
+import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import org.junit.jupiter.api.Tag;
@@ -36,13 +37,13 @@ class SimulatedRunTest {
     void stopsSoonAfterAFailureOnlyIfAsked() {
         Scenario scenario = Scenario.parse(PROBING + "stop: {at: 50s}\nexpect: [{always: two-leaders}]");
 
-        FinishedRun cut = new SimulatedRun(scenario).stopAtFailure(true).evaluate();
-        FinishedRun whole = new SimulatedRun(scenario).evaluate();
+        RunResult cut = new SimulatedRun(scenario).stopAtFailure(true).evaluate();
+        RunResult whole = new SimulatedRun(scenario).evaluate();
 
         assertEquals(Ending.AT_FAILURE, cut.ending());
-        assertEquals(1_000_000_000L, cut.result().virtualNanos());
+        assertEquals(1_000_000_000L, cut.virtualNanos());
         assertEquals(Ending.PLANNED, whole.ending());
-        assertEquals(50_000_000_000L, whole.result().virtualNanos());
+        assertEquals(50_000_000_000L, whole.virtualNanos());
     }
 
     @Test
@@ -54,10 +55,10 @@ class SimulatedRunTest {
             expect: [{finally: leader-agreed}]
             """);
 
-        FinishedRun run = new SimulatedRun(storm).explain();
+        RunResult run = new SimulatedRun(storm).explain();
 
         assertEquals(1, run.plannedFaults());
-        assertTrue(run.result().ledger().lines().size() > 1);
+        assertTrue(run.ledger().lines().size() > 1);
         assertEquals(
                 JsonPrinter.print(new RunReport(run).document()),
                 JsonPrinter.print(new RunReport(ScenarioRun.of(storm)).document()));
@@ -79,11 +80,11 @@ class SimulatedRunTest {
             """.formatted(stop));
         StartCounter counter = new StartCounter();
 
-        FinishedRun run = new SimulatedRun(scenario, counter).explain();
+        RunResult run = new SimulatedRun(scenario, counter).explain();
 
-        assertEquals(Status.FAIL, run.result().outcome());
+        assertEquals(Status.FAIL, run.outcome());
         assertEquals(isRepeated ? 2 : 1, counter.runs);
-        assertFalse(FailureStory.in(run.result()).isEmpty());
+        assertFalse(FailureStory.in(run).isEmpty());
     }
 
     private static final class StartCounter implements TrailRecorder.Follower {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableMap;
 import dsim.random.Seed;
 import dsim.scenarios.replay.JournalReport;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.run.seeds.RunSummary;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

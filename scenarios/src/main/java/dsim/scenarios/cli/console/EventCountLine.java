@@ -1,7 +1,7 @@
 package dsim.scenarios.cli.console;
 
 import com.google.common.collect.ImmutableSet;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import java.util.Locale;
@@ -33,7 +33,7 @@ public final class EventCountLine implements TrailRecorder.Follower, AutoCloseab
                     + String.format(
                             Locale.ROOT,
                             "%s of virtual time, %,d events",
-                            RunReport.time(event.timeNanos()),
+                            RunText.time(event.timeNanos()),
                             event.index()));
         }
     }

@@ -27,9 +27,9 @@ import dsim.scenarios.replay.ReplayReport;
 import dsim.scenarios.replay.SavedFile;
 import dsim.scenarios.replay.SimulatedRunReplay;
 import dsim.scenarios.replay.Verification;
-import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +115,8 @@ public final class ReplaySession implements Closeable {
             printIdentical(replay);
         }
         if (files.isAsked()) {
-            files.write(replay.forFiles(watchers.detailedPlayer(verification.finished()))
+            files.write(replay.forFiles(
+                            watchers.detailedPlayer(verification.replay().again()))
                     .with(replay.subject()));
         }
         return differs ? ExitCode.DIVERGED : ExitCode.OK;
@@ -149,10 +150,7 @@ public final class ReplaySession implements Closeable {
         Document report;
         try (ProgressLine percent = new ProgressLine(console, "percent", 100)) {
             report = replay.report(
-                    run,
-                    wallMillis,
-                    watchers.player(run.result().finished()),
-                    percent.listener(watchers.interruption()));
+                    run, wallMillis, watchers.player(run.result().run()), percent.listener(watchers.interruption()));
         }
         if (narrates) {
             console.out().print(PlainText.escaped(report.title()) + "\n\n");
@@ -167,7 +165,7 @@ public final class ReplaySession implements Closeable {
             text = text.withNext(Iterables.concat(FailureAdvice.commands(console, given, result), text.next()));
         }
         files.print(console, files.isJson() ? data : story.below(console, text, result));
-        files.write(figures.map(collector -> collector.addTo(data, run.result().finished()))
+        files.write(figures.map(collector -> collector.addTo(data, run.result().run()))
                 .orElse(data));
         return ExitCode.OK;
     }

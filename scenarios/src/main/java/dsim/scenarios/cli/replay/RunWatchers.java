@@ -12,11 +12,11 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.hunt.cause.Investigation;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Debugger;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunPlan;
-import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.record.RunPlan;
+import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.show.diagram.SpaceTimeRecorder;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;
@@ -111,12 +111,12 @@ public final class RunWatchers implements AutoCloseable {
     }
 
     /** Returns the player of the page, with the messages that were recorded; empty if no page is requested. */
-    Optional<SpaceTime> player(FinishedRun run) {
+    Optional<SpaceTime> player(RunResult run) {
         return page.map(recorded -> story.selectIn(recorded.diagram(run), scenario));
     }
 
     /** Like {@link #player}, but repeats a very long simulation, to record the time around its failure in full. */
-    public Optional<SpaceTime> detailedPlayer(FinishedRun run) {
+    public Optional<SpaceTime> detailedPlayer(RunResult run) {
         return page.map(recorded -> story.selectIn(recorded.diagram(run, this::repeat), scenario));
     }
 

@@ -14,7 +14,6 @@ import dsim.scenarios.replay.FailureAdvice;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.RunSource;
 import dsim.scenarios.run.EventLimit;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +27,7 @@ record NextCommands(Console console, RunArguments arguments) {
      *
      * @param record the directory of the run's record, if it was saved
      */
-    List<Command> after(FinishedRun run, Optional<String> record) {
-        RunResult result = run.result();
+    List<Command> after(RunResult result, Optional<String> record) {
         List<Command> commands = new ArrayList<>();
         EventLimit.remedy(result)
                 .ifPresent(remedy -> commands.add(console.call().with(withOverride(remedy))));
@@ -37,7 +35,7 @@ record NextCommands(Console console, RunArguments arguments) {
                 .orElseGet(arguments::again);
         commands.add(console.call().with(nextInLab(result).orElse(replay)));
         Suspect.of(result).ifPresent(node -> commands.add(console.call().with(arguments.again("--debug", node))));
-        if (Investigation.needsHunt(run)) {
+        if (Investigation.needsHunt(result)) {
             record.ifPresent(directory -> commands.add(FailureAdvice.hunt(console, directory, result)));
         }
         return commands;

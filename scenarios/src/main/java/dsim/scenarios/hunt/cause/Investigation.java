@@ -7,7 +7,6 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.run.trail.Causes;
@@ -39,8 +38,8 @@ public record Investigation(AlgorithmRegistry registry, Optional<Scenario> plann
     }
 
     /** Whether the run has failed, and has suspects that only {@code hunt} can sort out. */
-    public static boolean needsHunt(FinishedRun run) {
-        return run.result().outcome() == Status.FAIL
+    public static boolean needsHunt(RunResult run) {
+        return run.outcome() == Status.FAIL
                 && run.causes()
                         .filter(found ->
                                 found.enough().isEmpty() && !found.others().isEmpty())

@@ -11,7 +11,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.watch.Prints;
-import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
@@ -118,9 +118,9 @@ final class Cause {
         return EventBudget.farAbove(usualEvents);
     }
 
-    private FinishedRun runUnlimited(Scenario calm) {
-        FinishedRun run = new SimulatedRun(calm, events).evaluate();
-        usualEvents = Math.max(usualEvents, run.result().events());
+    private RunResult runUnlimited(Scenario calm) {
+        RunResult run = new SimulatedRun(calm, events).evaluate();
+        usualEvents = Math.max(usualEvents, run.events());
         return run;
     }
 
@@ -129,7 +129,7 @@ final class Cause {
      * run.
      */
     private Optional<ImmutableSet<String>> failedWhenCalm(
-            ScenarioDraft draft, int faults, Function<Scenario, FinishedRun> run) {
+            ScenarioDraft draft, int faults, Function<Scenario, RunResult> run) {
         ScenarioDraft calm = calm(draft, faults);
         return failed.computeIfAbsent(
                 calm.text(),

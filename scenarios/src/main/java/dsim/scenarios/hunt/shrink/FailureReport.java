@@ -16,7 +16,7 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.Failure;
 import dsim.scenarios.program.Variation;
 import dsim.scenarios.run.FailureStory;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.yaml.FlowText;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class FailureReport {
 
     /** The failure in one sentence, which is short enough for a screen. */
     public static String sentence(Failure failure) {
-        return "The check '" + failure.check() + "' fails at " + RunReport.time(failure.atNanos()) + ": "
+        return "The check '" + failure.check() + "' fails at " + RunText.time(failure.atNanos()) + ": "
                 + Ascii.truncate(failure.explanation(), EXPLANATION_MAX, "...") + ".";
     }
 
@@ -135,7 +135,7 @@ public final class FailureReport {
                 "events",
                 "",
                 trail.rows().stream()
-                        .map(row -> RunReport.time(((Value.Time) row.get(0)).nanos()) + " "
+                        .map(row -> RunText.time(((Value.Time) row.get(0)).nanos()) + " "
                                 + ((Value.Text) row.get(1)).text())
                         .collect(ImmutableList.toImmutableList()));
     }

@@ -1,8 +1,8 @@
 package dsim.scenarios.live.judge;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,6 @@
 package dsim.scenarios.live.judge;
 
 import dsim.live.LiveSummary;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.judge.Ending;
 import java.util.Optional;
@@ -15,14 +14,9 @@ import java.util.Optional;
  * @param isolation if the nodes of a {@code Placement} have called others and heard nobody, sentences that say so and
  *     name the likely cause
  */
-public record LiveResult(
-        FinishedRun finished, LiveSummary end, Optional<HostFindings> findings, Optional<String> isolation) {
-
-    public RunResult run() {
-        return finished.result();
-    }
+public record LiveResult(RunResult run, LiveSummary end, Optional<HostFindings> findings, Optional<String> isolation) {
 
     public Ending ending() {
-        return finished.ending();
+        return run.ending();
     }
 }

@@ -188,7 +188,12 @@ final class LocalJudge implements TraceSink {
                 ImmutableList.of(),
                 Stream.concat(mismatches.warnings().stream(), warnings.all().stream())
                         .collect(ImmutableList.toImmutableList()),
-                counted.thrown());
+                counted.thrown(),
+                counted.ending(),
+                counted.plannedFaults(),
+                counted.duties(),
+                counted.causes(),
+                counted.trail());
     }
 
     private static ImmutableList<Section> electionCost(Metric messages) {

@@ -5,7 +5,7 @@ import dsim.algorithm.Algorithm;
 import dsim.algorithm.local.NodeResult;
 import dsim.document.Answer;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.NodeTable;
+import dsim.scenarios.run.setup.NodeTable;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.LinkedHashMap;

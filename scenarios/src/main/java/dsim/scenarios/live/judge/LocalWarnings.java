@@ -10,7 +10,7 @@ import dsim.scenarios.live.plan.Placement;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.NodeTable;
+import dsim.scenarios.run.setup.NodeTable;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.HashSet;

@@ -3,8 +3,8 @@ package dsim.scenarios.live.judge;
 import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Status;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.text.RunText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class UntestedChecks {
         if (lastFaultNanos <= result.virtualNanos()) {
             return result;
         }
-        String advice = "Run for longer, because the run ended before the fault at " + RunReport.time(lastFaultNanos);
+        String advice = "Run for longer, because the run ended before the fault at " + RunText.time(lastFaultNanos);
         List<Verdict> verdicts = new ArrayList<>(result.verdicts());
         for (int check = 0; check < result.scenario().claims().size(); check++) {
             if (verdicts.get(check).isVacuous()

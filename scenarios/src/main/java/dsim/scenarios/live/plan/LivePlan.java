@@ -17,7 +17,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Source;

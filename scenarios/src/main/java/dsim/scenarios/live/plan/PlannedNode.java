@@ -7,7 +7,7 @@ import dsim.actor.Address;
 import dsim.codec.Transport;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.NodeTable;
+import dsim.scenarios.run.setup.NodeTable;
 import java.time.Duration;
 import java.util.Map;
 

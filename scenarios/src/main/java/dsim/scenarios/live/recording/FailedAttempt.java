@@ -2,7 +2,7 @@ package dsim.scenarios.live.recording;
 
 import dsim.live.Input;
 import dsim.scenarios.live.plan.LivePlan;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.storage.Build;
 import java.io.IOException;
 import java.io.Reader;

@@ -2,7 +2,7 @@ package dsim.scenarios.live.recording;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dsim.scenarios.live.recording;
 
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.Reader;

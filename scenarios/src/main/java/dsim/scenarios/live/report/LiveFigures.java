@@ -6,9 +6,9 @@ import dsim.document.Document;
 import dsim.document.Hint;
 import dsim.reports.figure.Figures;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunReport;
-import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.report.RunReport;
+import dsim.scenarios.run.report.RunTimeline;
 import dsim.scenarios.show.diagram.LiveMessages;
 import dsim.trace.TraceSink;
 
@@ -22,7 +22,7 @@ public final class LiveFigures {
     }
 
     /** Adds the figures after the report's own. */
-    public Document addTo(Document report, FinishedRun run) {
+    public Document addTo(Document report, RunResult run) {
         Document drawn =
                 new RunReport(run).in(RunReport.World.LIVE).charts(timeline).document();
         return report.with(

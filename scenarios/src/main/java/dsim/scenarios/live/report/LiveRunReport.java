@@ -30,10 +30,11 @@ import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.live.recording.ScenarioChanges;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.Measured;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.advice.RunInputs;
 import dsim.scenarios.run.judge.Ending;
+import dsim.scenarios.run.report.RunReport;
+import dsim.scenarios.run.text.RunText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class LiveRunReport {
 
     private RunReport runReport() {
         RunResult run = hasUsersChecks ? result.run() : UntestedChecks.excuseAll(result.run());
-        RunReport report = new RunReport(result.finished().with(isTruncated ? UntestedChecks.ofBeginning(run) : run))
+        RunReport report = new RunReport(isTruncated ? UntestedChecks.ofBeginning(run) : run)
                 .in(world)
                 .unreachable(failure());
         inputs().describeIn(report);
@@ -252,7 +253,7 @@ public final class LiveRunReport {
         String planned = run.scenario()
                 .stop()
                 .at()
-                .map(end -> "the scenario's " + RunReport.time(end.toNanos()) + " were over")
+                .map(end -> "the scenario's " + RunText.time(end.toNanos()) + " were over")
                 .orElse("its nodes had finished");
         return answering(
                 report,
@@ -271,7 +272,7 @@ public final class LiveRunReport {
                         ? "The recording ends before the command has its result."
                         : "This answer covers only the recorded part of the run.");
         String summary = "no verdict, because the recording ends at "
-                + RunReport.time(result.run().virtualNanos());
+                + RunText.time(result.run().virtualNanos());
         return new Document(
                 report.title(), Status.INCONCLUSIVE, summary, report.sections(), report.data(), report.next());
     }
@@ -307,8 +308,7 @@ public final class LiveRunReport {
         long nanos = findings.delay().toNanos();
         return answering(
                 report.with(Facts.topLevel(new Fact("hostDelayNanos", "", new Value.Time(nanos)))),
-                "dsim fell up to " + RunReport.time(nanos)
-                        + " behind on this machine, which may have caused timeouts.");
+                "dsim fell up to " + RunText.time(nanos) + " behind on this machine, which may have caused timeouts.");
     }
 
     /**

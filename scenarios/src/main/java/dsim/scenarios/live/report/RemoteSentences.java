@@ -7,7 +7,7 @@ import dsim.check.RoleTracker;
 import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.live.plan.Placement;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.NodeTable;
+import dsim.scenarios.run.setup.NodeTable;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;

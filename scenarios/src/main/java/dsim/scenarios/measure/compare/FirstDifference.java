@@ -3,8 +3,8 @@ package dsim.scenarios.measure.compare;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dsim.document.Numbers;
-import dsim.scenarios.run.EventText;
-import dsim.scenarios.run.RunReport;
+import dsim.scenarios.run.text.EventText;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import java.util.List;
@@ -44,7 +44,7 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
         if (nanos().isEmpty()) {
             return "";
         }
-        String when = "The runs part at " + RunReport.time(nanos().getAsLong());
+        String when = "The runs part at " + RunText.time(nanos().getAsLong());
         if (at >= Math.min(inA.size(), inB.size()) || !words(inA.get(at)).equals(words(inB.get(at)))) {
             return when + ": in " + nameOfA + ", " + next(inA) + "; in " + nameOfB + ", " + next(inB) + ".";
         }
@@ -62,8 +62,8 @@ public record FirstDifference(ImmutableList<TraceEvent> inA, ImmutableList<Trace
         if (at >= events.size()) {
             return "nothing more happened";
         }
-        String time = RunReport.time(events.get(at).timeNanos());
-        return words(events.get(at)) + (time.equals(RunReport.time(nanos().orElseThrow())) ? "" : " at " + time);
+        String time = RunText.time(events.get(at).timeNanos());
+        return words(events.get(at)) + (time.equals(RunText.time(nanos().orElseThrow())) ? "" : " at " + time);
     }
 
     /** Whether both runs go on with the same type of subject, so that only its content tells them apart. */

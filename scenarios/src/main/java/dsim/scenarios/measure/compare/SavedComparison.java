@@ -24,9 +24,9 @@ import dsim.scenarios.request.RecordingSource;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.RunLength;
 import dsim.scenarios.request.SavedSource;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.storage.Results;
 import dsim.trace.Digest;
 import dsim.trace.EventWindow;
@@ -139,8 +139,8 @@ public final class SavedComparison {
         } else if (!isSame || !stored.changedIn(resultsNow).isEmpty()) {
             compareWithRecord(stored, span);
         }
-        unchanged.ifPresent(run -> sentences.add("The saved run itself lasted " + RunReport.time(span.nanos())
-                + " instead of " + RunReport.time(run.virtualNanos())
+        unchanged.ifPresent(run -> sentences.add("The saved run itself lasted " + RunText.time(span.nanos())
+                + " instead of " + RunText.time(run.virtualNanos())
                 + (stored.get(VERDICT).equals(run.outcome().toString())
                         ? "."
                         : ", and its verdict was " + stored.get(VERDICT) + ".")));

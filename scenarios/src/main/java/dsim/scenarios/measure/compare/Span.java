@@ -1,9 +1,9 @@
 package dsim.scenarios.measure.compare;
 
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,15 +43,15 @@ public record Span(long nanos) {
     /** Says which time the numbers of two runs cover, as the end of a heading. */
     public String beside(Span other) {
         return isLike(other)
-                ? "over the same " + RunReport.time(other.nanos)
-                : "over different times, " + RunReport.time(nanos) + " and " + RunReport.time(other.nanos);
+                ? "over the same " + RunText.time(other.nanos)
+                : "over different times, " + RunText.time(nanos) + " and " + RunText.time(other.nanos);
     }
 
     /** A sentence for the answer if two spans differ. JSON has the answer, but no headings. */
     Optional<String> warning(Span other) {
         return isLike(other)
                 ? Optional.empty()
-                : Optional.of("The numbers cover different times: " + RunReport.time(nanos) + " and "
-                        + RunReport.time(other.nanos) + ".");
+                : Optional.of("The numbers cover different times: " + RunText.time(nanos) + " and "
+                        + RunText.time(other.nanos) + ".");
     }
 }

@@ -7,8 +7,8 @@ import dsim.document.Status;
 import dsim.fault.FaultReport;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.text.RunText;
 import java.io.Serializable;
 
 /**
@@ -93,7 +93,7 @@ public record FaultEffects(
     private static String name(FaultSchedule.Entry fault) {
         String time = fault.fault().singleMessage().isPresent()
                 ? ""
-                : " at " + RunReport.time(fault.at().toNanos());
+                : " at " + RunText.time(fault.at().toNanos());
         return fault.text() + fault.when().map(when -> " when " + when.name()).orElse(time);
     }
 

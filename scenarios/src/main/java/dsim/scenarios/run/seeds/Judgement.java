@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,14 +31,13 @@ public record Judgement(RunResult result, FaultEffects faults, Optional<RunResul
      * @param run runs the plan, unless the seed has failed already
      */
     public static Optional<Judgement> of(
-            Scenario written, FinishedRun drawn, PlannedFaultsOnly plan, Function<Scenario, FinishedRun> run) {
-        return ofEachCheck(
-                written, drawn, drawn.result().outcome() == Status.FAIL ? PlannedFaultsOnly.NONE : plan, run);
+            Scenario written, RunResult drawn, PlannedFaultsOnly plan, Function<Scenario, RunResult> run) {
+        return ofEachCheck(written, drawn, drawn.outcome() == Status.FAIL ? PlannedFaultsOnly.NONE : plan, run);
     }
 
     /** Like {@link #of}, but also runs the plan of a failed seed, because the other checks may still earn points. */
     public static Optional<Judgement> ofEachCheck(
-            Scenario written, FinishedRun drawn, PlannedFaultsOnly plan, Function<Scenario, FinishedRun> run) {
+            Scenario written, RunResult drawn, PlannedFaultsOnly plan, Function<Scenario, RunResult> run) {
         Optional<Judgement> first = drawn.unlessInterrupted().map(result -> ofSingleRun(written, result));
         return plan.positions().isEmpty()
                 ? first

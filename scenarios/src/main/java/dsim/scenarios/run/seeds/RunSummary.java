@@ -8,11 +8,11 @@ import dsim.check.Verdict;
 import dsim.document.Status;
 import dsim.random.Seed;
 import dsim.scenarios.program.IgnoredSettings;
-import dsim.scenarios.run.BrokenRecordException;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.Measured;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.text.RunText;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -108,7 +108,7 @@ public record RunSummary(
     }
 
     private static ImmutableList<Failure> summarized(Stream<Verdict> verdicts) {
-        return verdicts.map(verdict -> new Failure(verdict.name(), RunReport.explanation(verdict)))
+        return verdicts.map(verdict -> new Failure(verdict.name(), RunText.explanation(verdict)))
                 .collect(ImmutableList.toImmutableList());
     }
 

@@ -10,11 +10,10 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import dsim.document.Numbers;
 import dsim.reports.chart.Drawing;
-import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.NodeSpan;
 import dsim.scenarios.run.RoleChange;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,10 +43,10 @@ public final class Animation {
     private final double radius;
     private final List<Integer> types = new ArrayList<>();
 
-    private Animation(SpaceTimeRecorder recorded, FinishedRun run, Range<Long> stretch) {
+    private Animation(SpaceTimeRecorder recorded, RunResult result, Range<Long> stretch) {
         this.recorded = recorded;
-        this.result = run.result();
-        this.scene = new SpaceTimeSection(recorded, run).scene();
+        this.result = result;
+        this.scene = new SpaceTimeSection(recorded, result).scene();
         this.pace = scene.pace(ImmutableSet.of()); // an image shows no sketches
         long toNanos = Math.min(stretch.upperEndpoint(), result.virtualNanos());
         this.svg = new LoopingSvg(pace, Math.min(stretch.lowerEndpoint(), toNanos), toNanos);
@@ -67,8 +66,8 @@ public final class Animation {
      * @param recorded the events from the beginning of the run, since they decide which nodes are down in the stretch
      * @throws IllegalArgumentException if the stretch has too many messages
      */
-    public static String of(SpaceTimeRecorder recorded, FinishedRun run, Range<Long> stretch) {
-        return new Animation(recorded, run, stretch).image();
+    public static String of(SpaceTimeRecorder recorded, RunResult result, Range<Long> stretch) {
+        return new Animation(recorded, result, stretch).image();
     }
 
     private String image() {
@@ -160,7 +159,7 @@ public final class Animation {
     }
 
     private void nodes() {
-        for (RunTimeline.Span role : RoleChange.spans(result.roles())) {
+        for (NodeSpan role : RoleChange.spans(result.roles())) {
             for (int node : scene.positions(List.of(role.node()))) {
                 svg.during(
                         role.fromNanos(),
@@ -201,10 +200,10 @@ public final class Animation {
     /** The latest event that matters, and the time at the latest change of pace. */
     private void captions() {
         NavigableMap<Long, String> times = new TreeMap<>();
-        times.put(svg.fromNanos, RunReport.time(svg.fromNanos));
+        times.put(svg.fromNanos, RunText.time(svg.fromNanos));
         pace.times()
                 .subSet(svg.fromNanos, true, svg.toNanos, true)
-                .forEach(nanos -> times.put(nanos, RunReport.time(nanos)));
+                .forEach(nanos -> times.put(nanos, RunText.time(nanos)));
         sequence(times, 12, "class='faint'");
         sequence(scene.captions.all, 90, "class='title'");
     }

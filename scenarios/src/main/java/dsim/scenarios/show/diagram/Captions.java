@@ -1,8 +1,7 @@
 package dsim.scenarios.show.diagram;
 
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.report.RunReport;
 import dsim.trace.TraceEvent.Kind;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +26,8 @@ final class Captions {
      */
     final NavigableMap<Long, String> all;
 
-    Captions(SpaceTimeRecorder recorded, FinishedRun run, List<Cut> cuts) {
-        RunResult result = run.result();
-        story = new TreeMap<>(RunReport.story(run));
+    Captions(SpaceTimeRecorder recorded, RunResult result, List<Cut> cuts) {
+        story = new TreeMap<>(RunReport.story(result));
         cuts.stream()
                 .filter(cut -> cut.toNanos() < result.virtualNanos())
                 .forEach(cut -> story.putIfAbsent(cut.toNanos(), "the network heals"));

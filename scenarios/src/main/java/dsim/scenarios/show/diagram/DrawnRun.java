@@ -3,11 +3,10 @@ package dsim.scenarios.show.diagram;
 import com.google.common.collect.ImmutableList;
 import dsim.document.SpaceTime;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.FinishedRun;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.RunTimeline;
 import dsim.scenarios.run.SimulatedRun;
+import dsim.scenarios.run.report.RunReport;
+import dsim.scenarios.run.report.RunTimeline;
 import dsim.trace.TraceSink;
 import java.util.Optional;
 
@@ -22,7 +21,7 @@ public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
         RunTimeline timeline = new RunTimeline();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
-        FinishedRun run = new SimulatedRun(
+        RunResult run = new SimulatedRun(
                         scenario,
                         ImmutableList.<TraceSink>builder()
                                 .add(timeline, recorder)
@@ -31,7 +30,6 @@ public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
                                 .toArray(TraceSink[]::new))
                 .explain();
         SpaceTime diagram = recorder.diagram(run);
-        return new DrawnRun(
-                run.result(), diagram, new RunReport(run).charts(timeline).diagram(Optional.of(diagram)));
+        return new DrawnRun(run, diagram, new RunReport(run).charts(timeline).diagram(Optional.of(diagram)));
     }
 }

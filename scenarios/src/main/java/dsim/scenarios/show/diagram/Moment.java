@@ -7,7 +7,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.network.DropReason;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.run.EventText;
+import dsim.scenarios.run.text.EventText;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,6 @@ import dsim.algorithms.lab.Terms;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.registry.Labs;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.trail.Trail;
 import dsim.trace.TraceEvent.Kind;
@@ -58,9 +57,8 @@ final class Scene {
     private final Map<String, String> shownNames = new HashMap<>();
     private final boolean hasPrograms;
 
-    Scene(SpaceTimeRecorder recorded, FinishedRun run, NodeNames names) {
-        RunResult result = run.result();
-        this.trail = run.trail();
+    Scene(SpaceTimeRecorder recorded, RunResult result, NodeNames names) {
+        this.trail = result.trail();
         this.recorded = recorded;
         this.onsetNanos = recorded.onset.of(result);
         this.names = names;
@@ -75,7 +73,7 @@ final class Scene {
         this.cuts = Cut.of(result);
         this.looks = new NodeStyles(recorded.appearances, names, nodes.size(), layout);
         this.lines = recorded.appearances.links.lines(names, nodes.size(), layout);
-        this.captions = new Captions(recorded, run, cuts);
+        this.captions = new Captions(recorded, result, cuts);
         this.heartbeats = heartbeats();
         this.endNanos = result.virtualNanos();
     }

@@ -7,12 +7,11 @@ import dsim.codec.ByteSink;
 import dsim.document.Numbers;
 import dsim.document.SpaceTime;
 import dsim.fault.FaultReport;
-import dsim.scenarios.run.FaultText;
-import dsim.scenarios.run.FinishedRun;
+import dsim.scenarios.run.NodeSpan;
 import dsim.scenarios.run.RoleChange;
-import dsim.scenarios.run.RunReport;
 import dsim.scenarios.run.RunResult;
-import dsim.scenarios.run.RunTimeline;
+import dsim.scenarios.run.text.FaultText;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceEvent.Kind;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -30,16 +29,14 @@ final class SpaceTimeSection {
 
     private final SpaceTimeRecorder recorded;
     private final List<RecordedEvent> events;
-    private final FinishedRun run;
     private final RunResult result;
 
     private final NodeNames nodeNames;
 
-    SpaceTimeSection(SpaceTimeRecorder recorded, FinishedRun run) {
+    SpaceTimeSection(SpaceTimeRecorder recorded, RunResult result) {
         this.recorded = recorded;
         this.events = recorded.events;
-        this.run = run;
-        this.result = run.result();
+        this.result = result;
         this.nodeNames = new NodeNames(recorded, result.scenario());
     }
 
@@ -64,7 +61,7 @@ final class SpaceTimeSection {
     }
 
     Scene scene() {
-        return new Scene(recorded, run, nodeNames);
+        return new Scene(recorded, result, nodeNames);
     }
 
     /** Chooses the texts that fit into the page, beginning at one event and going outwards. */
@@ -146,7 +143,7 @@ final class SpaceTimeSection {
 
     private ImmutableList<SpaceTime.Span> spans() {
         ImmutableList.Builder<SpaceTime.Span> spans = ImmutableList.builder();
-        for (RunTimeline.Span role : RoleChange.spans(result.roles())) {
+        for (NodeSpan role : RoleChange.spans(result.roles())) {
             spans.add(new SpaceTime.Span(
                     role.node().host(),
                     role.fromNanos(),
@@ -174,7 +171,7 @@ final class SpaceTimeSection {
                         verdict.cause().map(recorded::rowOf).orElse(-1),
                         !verdict.holds(),
                         (verdict.holds() ? "✓ " : "✗ ") + verdict.name(),
-                        RunReport.explanation(verdict)))
+                        RunText.explanation(verdict)))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -187,7 +184,7 @@ final class SpaceTimeSection {
                 + (recorded.inFull.isEmpty()
                         ? "The diagram shows " + sample + "."
                         : "The diagram shows all of them from "
-                                + RunReport.time(recorded.inFull.lowerEndpoint()) + " to "
-                                + RunReport.time(recorded.inFull.upperEndpoint()) + ", and elsewhere " + sample + ".");
+                                + RunText.time(recorded.inFull.lowerEndpoint()) + " to "
+                                + RunText.time(recorded.inFull.upperEndpoint()) + ", and elsewhere " + sample + ".");
     }
 }

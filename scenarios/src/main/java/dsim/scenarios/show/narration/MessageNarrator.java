@@ -6,7 +6,7 @@ import com.google.common.collect.Maps;
 import dsim.document.Numbers;
 import dsim.document.WordList;
 import dsim.network.DropReason;
-import dsim.scenarios.run.EventText;
+import dsim.scenarios.run.text.EventText;
 import dsim.scenarios.run.trail.MessageText;
 import dsim.trace.MessageTypes;
 import dsim.trace.Routine;

@@ -3,7 +3,7 @@ package dsim.scenarios.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsim.scenarios.cli.console.ExitCode;
-import dsim.scenarios.run.BrokenRecordException;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.storage.EditHistory;
 import dsim.scenarios.storage.PageRecord;
 import dsim.scenarios.storage.StoredRecord;

@@ -3,8 +3,8 @@ package dsim.scenarios.live.recording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.reports.print.JsonPrinter;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

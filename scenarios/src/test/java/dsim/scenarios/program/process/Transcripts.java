@@ -55,8 +55,7 @@ public record Transcripts(Path directory) {
         Scenario scenario = new ScriptedNodes(directory).read(yaml);
         return new SimulatedRun(scenario)
                 .startProgramsWith(new Player(directory, nodes))
-                .explain()
-                .result();
+                .explain();
     }
 
     private static List<String> steps(String ofNode) {

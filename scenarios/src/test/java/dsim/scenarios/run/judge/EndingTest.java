@@ -148,7 +148,6 @@ class EndingTest {
         RunResult run = ScenarioRun.evaluate(scenario, evaluator.listeners().toArray(TraceSink[]::new));
         return evaluator
                 .finish(run.virtualNanos(), run.ledger(), run.ledger().lines().size(), ending, Optional.empty())
-                .result()
                 .verdicts();
     }
 }

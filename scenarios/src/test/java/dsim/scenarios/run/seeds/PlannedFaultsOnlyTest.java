@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;

@@ -13,10 +13,10 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.BrokenRecordException;
-import dsim.scenarios.run.JsonReader;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.yaml.ResourceLoader;
 import java.io.IOException;
@@ -331,7 +331,12 @@ class VerdictLawsTest {
                 run.sections(),
                 run.theory(),
                 run.warnings(),
-                run.thrown());
+                run.thrown(),
+                run.ending(),
+                run.plannedFaults(),
+                run.duties(),
+                run.causes(),
+                run.trail());
     }
 
     @ParameterizedTest

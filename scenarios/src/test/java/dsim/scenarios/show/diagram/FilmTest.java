@@ -10,7 +10,6 @@ import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.registry.AlgorithmRegistry;
-import dsim.scenarios.run.FinishedRun;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
 import dsim.trace.TraceEvent;
@@ -187,8 +186,7 @@ class FilmTest {
                 workload: [{at: 1ms, do: elect, node: p5}]
                 """);
 
-        String image =
-                Animation.of(recorder, FinishedRun.ofReleased(result), Range.closed(SECOND / 10, 3 * SECOND / 10));
+        String image = Animation.of(recorder, result, Range.closed(SECOND / 10, 3 * SECOND / 10));
 
         assertFalse(sketches("members").isEmpty());
         Matcher loop = Pattern.compile("dur=.(\\d+)ms").matcher(image);

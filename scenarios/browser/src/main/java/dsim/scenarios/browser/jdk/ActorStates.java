@@ -3,7 +3,7 @@ package dsim.scenarios.browser.jdk;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Actor;
 import dsim.actor.Address;
-import dsim.scenarios.run.EventText;
+import dsim.scenarios.run.text.EventText;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.ArrayList;

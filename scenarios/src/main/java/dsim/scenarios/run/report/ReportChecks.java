@@ -1,0 +1,67 @@
+package dsim.scenarios.run.report;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import dsim.actor.Address;
+import dsim.check.Judged;
+import dsim.check.Verdict;
+import dsim.document.Column;
+import dsim.document.Section;
+import dsim.document.Table;
+import dsim.document.Value;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.text.RunText;
+import dsim.trace.TraceEvent;
+import java.util.List;
+import java.util.Map;
+
+/** The results of the checks in the report of a run. */
+final class ReportChecks {
+
+    private final RunResult result;
+
+    ReportChecks(RunResult result) {
+        this.result = result;
+    }
+
+    Table table() {
+        Table.Builder table = Table.titled(
+                "checks",
+                result.verdicts().isEmpty() ? "" : "Checks",
+                Column.words("holds", ""),
+                Column.words("", "result"),
+                Column.words("name", "check"),
+                Column.numbers("at", "", ""),
+                Column.words("node", ""),
+                Column.words("vacuous", ""),
+                Column.below("says", "observed"));
+        for (Verdict verdict : result.verdicts()) {
+            table.row(
+                    verdict.holds(),
+                    verdict.isVacuous() ? "vacuous" : verdict.holds(),
+                    verdict.name(),
+                    new Value.Time(verdict.atNanos()),
+                    verdict.node().equals(TraceEvent.noNode())
+                            ? Value.NONE
+                            : Value.of(verdict.node().host()),
+                    verdict.isVacuous(),
+                    RunText.explanation(verdict));
+        }
+        return table.build();
+    }
+
+    /** The evidence of each check, for JSON. */
+    Section judged() {
+        List<Map<String, ?>> checks = Lists.transform(
+                result.verdicts(),
+                verdict -> ImmutableMap.of("judged", verdict.judged().map(ReportChecks::fields)));
+        return new Value.Fields(() -> ImmutableMap.of("checks", checks)).asSection();
+    }
+
+    private static Map<String, ?> fields(Judged judged) {
+        return ImmutableMap.of(
+                "count", judged.count(),
+                "of", judged.noun(),
+                "leftOut", Lists.transform(judged.leftOut(), Address::host));
+    }
+}

@@ -1,0 +1,109 @@
+package dsim.scenarios.run.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.document.Answer;
+import dsim.document.Chart;
+import dsim.document.GraphDiagram;
+import dsim.document.RingDiagram;
+import dsim.document.Section;
+import dsim.document.SpaceTime;
+import dsim.document.Table;
+import dsim.scenarios.run.FailureStory;
+import dsim.scenarios.run.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Sorts the sections that the algorithms and the command have made by their places in the report of a run. */
+final class ReportSections {
+
+    private final List<Section> opening = new ArrayList<>();
+    private final List<Section> story;
+    private final List<Section> topology = new ArrayList<>();
+    private final List<Section> details = new ArrayList<>();
+    private final boolean isPageOfFailure;
+
+    ReportSections(RunResult result, List<Section> ofCommand, Optional<SpaceTime> player) {
+        story = FailureStory.in(result);
+        isPageOfFailure = player.isPresent() && !story.isEmpty();
+        for (Section section : result.sections()) {
+            if (section instanceof RingDiagram || section instanceof GraphDiagram) {
+                topology.add(section);
+            } else if (!story.contains(section)) {
+                details.add(section);
+            }
+        }
+        details.addAll(ofCommand);
+        player.ifPresent(opening::add);
+        if (player.isPresent() && story.isEmpty()) {
+            moveMainResultsToPlayer(ImmutableList.copyOf(Iterables.concat(result.sections(), ofCommand)));
+        }
+    }
+
+    /** The player of a page, and the main results around it. */
+    List<Section> opening() {
+        return opening;
+    }
+
+    /** The sections that explain a failure. */
+    List<Section> story() {
+        return withoutAnswers(story);
+    }
+
+    /** The pictures of rings and graphs. */
+    List<Section> topology() {
+        return topology;
+    }
+
+    /** The sections that have no other place. */
+    List<Section> details() {
+        return withoutAnswers(details);
+    }
+
+    /** The page of a failure needs no timeline: it has the trail, and its diagram shows all faults and roles. */
+    boolean isPageOfFailure() {
+        return isPageOfFailure;
+    }
+
+    private static List<Section> withoutAnswers(List<Section> sections) {
+        return sections.stream().filter(each -> !(each instanceof Answer)).toList();
+    }
+
+    private void moveMainResultsToPlayer(List<Section> own) {
+        List<Section> main = mainResults(own);
+        for (Section section : main) {
+            boolean precedesPlayer =
+                    section instanceof Chart && Answer.in(own).evidence().contains(section);
+            opening.add(precedesPlayer ? 0 : opening.size(), section);
+        }
+        details.removeAll(main);
+    }
+
+    /**
+     * The sections that a page shows next to the player: the answer's tables, and the algorithms' chart if there is
+     * only one.
+     */
+    private static List<Section> mainResults(List<Section> own) {
+        List<Section> ownCharts = own.stream().filter(Chart.class::isInstance).toList();
+        List<Section> main = new ArrayList<>(tablesOfAnswer(own));
+        if (ownCharts.size() == 1) {
+            main.addAll(ownCharts);
+        }
+        return main;
+    }
+
+    /** The tables of the report that its short answer shows too, in full or in part. */
+    private static List<Section> tablesOfAnswer(List<Section> own) {
+        List<Table> shown = Answer.in(own).evidence().stream()
+                .filter(Table.class::isInstance)
+                .map(Table.class::cast)
+                .toList();
+        return own.stream()
+                .filter(section -> section instanceof Table table
+                        && shown.stream()
+                                .anyMatch(brief -> brief.columns().equals(table.columns())
+                                        || brief.rows().equals(table.rows())))
+                .toList();
+    }
+}

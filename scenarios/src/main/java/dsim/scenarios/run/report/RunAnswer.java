@@ -1,0 +1,370 @@
+package dsim.scenarios.run.report;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import dsim.algorithm.Algorithm;
+import dsim.algorithm.MetricDefinition;
+import dsim.check.ClientRequest;
+import dsim.check.Requests;
+import dsim.check.Verdict;
+import dsim.document.Answer;
+import dsim.document.Column;
+import dsim.document.Emphasis;
+import dsim.document.Facts;
+import dsim.document.Facts.Fact;
+import dsim.document.Numbers;
+import dsim.document.Section;
+import dsim.document.Status;
+import dsim.document.Table;
+import dsim.fault.FaultKind;
+import dsim.network.DropReason;
+import dsim.scenarios.model.ProgramConfig;
+import dsim.scenarios.program.IgnoredSettings;
+import dsim.scenarios.program.check.ProgramOverlay;
+import dsim.scenarios.run.EventLimit;
+import dsim.scenarios.run.FailureStory;
+import dsim.scenarios.run.Measured;
+import dsim.scenarios.run.RequestReport;
+import dsim.scenarios.run.RunResult;
+import dsim.scenarios.run.Warnings;
+import dsim.scenarios.run.text.RunText;
+import dsim.scenarios.run.trail.EarlyExits;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The answer of a run: what happened, what the algorithms say about it, and why it failed. */
+final class RunAnswer {
+
+    private static final int FEW_ROWS = 4;
+
+    private static final int FAILURES_MAX = 3;
+    private static final int CHECKS_MAX = 3;
+    private static final int TYPES_MAX = 3;
+    private static final int METHODS_MAX = 6;
+    private static final int METRICS_MAX = 4;
+
+    /** The types of RMI's pings, answers and garbage collection, which outnumber the calls of a program. */
+    private static final ImmutableSet<String> OF_RMI = ImmutableSet.of("Rmi", "Return", "dirty", "clean");
+
+    /** The keys of the sections that the trail of a failure makes needless in a short answer. */
+    private static final ImmutableSet<String> IN_TRAIL = ImmutableSet.of("lastLines", "lostData");
+
+    private final RunResult result;
+    private final RunStory story;
+    private final StoryRows rows;
+    private final boolean isLive;
+
+    /** Whether the scenario's question heads the report. It then describes the network already. */
+    private final boolean showsQuestion;
+
+    RunAnswer(RunResult result, boolean isLive, boolean showsQuestion) {
+
+        this.showsQuestion = showsQuestion;
+        this.isLive = isLive;
+        this.result = result;
+        this.story = new RunStory(result);
+        this.rows = new StoryRows(story, result.virtualNanos());
+    }
+
+    /**
+     * The answer.
+     *
+     * @param own the answers of the run's algorithms; without one, their metrics and messages take its place
+     */
+    Answer with(Answer own) {
+        List<String> onRoles = new ArrayList<>(story.winners());
+        onRoles.addAll(story.gapsAndOverlaps(isLive));
+        if (rows.mayHideLastRoles()) {
+            onRoles.addAll(story.ends());
+        }
+        return with(own, onRoles);
+    }
+
+    /** The answer in one line. A line has no timeline, so it begins with the last holders of the roles. */
+    String inOneLine() {
+        Answer rest = with(Answer.in(result.sections()), story.gapsAndOverlaps(isLive));
+        return String.join(" ", Iterables.concat(story.ends(), rest.sentences()));
+    }
+
+    private Answer with(Answer own, List<String> onRoles) {
+        Answer answer = FailureStory.in(result).isEmpty()
+                ? Answer.in(List.of(EarlyExits.in(result.sections()), ofWholeRun(own, onRoles)))
+                : ofFailure(own);
+        return Answer.in(List.of(answer, IgnoredSettings.answer(IgnoredSettings.in(result.sections()))));
+    }
+
+    /**
+     * The given answer begins with the story of the first failure, which takes the place of the timeline and of the
+     * counts.
+     */
+    private Answer ofFailure(Answer own) {
+        Verdict first = FailureStory.firstFailure(result).orElseThrow();
+        if (EventLimit.isReportedBy(first)) {
+            // The algorithms would describe their unfinished work as their result.
+            // The types of messages help to find a loop.
+            Answer obstacles = new Answer(Emphasis.OBSTACLE.in(own), ImmutableList.of());
+            return Answer.in(List.of(Answer.in(FailureStory.in(result)), obstacles, Answer.of(messages())));
+        } else if (result.thrown().isPresent()) {
+            return Answer.in(List.of(Answer.in(FailureStory.in(result)), laterFailures(first)));
+        }
+        List<Section> evidence = new ArrayList<>(own.evidence());
+        evidence.removeIf(section -> IN_TRAIL.contains(section.key()));
+        if (!result.scenario().hasPrograms()) {
+            evidence.removeAll(
+                    evidence.stream().filter(Table.class::isInstance).skip(1).toList());
+        }
+        List<String> sentences = new ArrayList<>(own.sentences());
+        sentences.remove(first.explanation() + ".");
+        List<String> details = new ArrayList<>(Answer.in(result.sections()).sentences());
+        details.removeAll(Answer.in(FailureStory.in(result)).sentences());
+        details.removeAll(Emphasis.PROBLEM.in(own));
+        if (!hasUsersAlgorithm()) {
+            evidence.add(Emphasis.DETAIL.on(details));
+        }
+        String silence = first.atNanos() > result.virtualNanos()
+                ? "Nothing more can happen after " + story.time(result.virtualNanos())
+                        + ": no message or timer is pending."
+                : "";
+        return Answer.in(List.of(
+                new Answer(ImmutableList.copyOf(sentences), ImmutableList.copyOf(evidence)),
+                new Answer(ClaimSentences.of(result), ImmutableList.of()),
+                laterFailures(first),
+                Answer.of(silence)));
+    }
+
+    /** Users cannot give their sentences an {@link Emphasis}, so a short answer keeps all of these sentences. */
+    private boolean hasUsersAlgorithm() {
+        return result.scenario().algorithms().stream()
+                .map(Algorithm::config)
+                .anyMatch(config -> !config.getName().startsWith("dsim.algorithms.")
+                        && !ProgramConfig.class.isAssignableFrom(config));
+    }
+
+    /**
+     * A short answer shows one later failure of actors. It shows more for programs, whose authors have to mend each
+     * failure.
+     */
+    private Answer laterFailures(Verdict first) {
+        Answer later = Answer.of(FailureStory.exceptionFirst(result).stream()
+                .filter(verdict -> FailureStory.isFailure(verdict) && !verdict.equals(first))
+                .limit(FAILURES_MAX - 1)
+                .map(verdict -> !isBound(verdict) && first.explanation().startsWith(verdict.explanation())
+                        ? "The check '" + verdict.name() + "' fails for the same reason."
+                        : failure(verdict))
+                .toArray(String[]::new));
+        return result.scenario().hasPrograms()
+                ? later
+                : later.showing(
+                        Emphasis.DETAIL.on(later.sentences().stream().skip(1).toList()));
+    }
+
+    /** Two metrics may have the same value by chance. */
+    private boolean isBound(Verdict verdict) {
+        int position = result.verdicts().indexOf(verdict);
+        return position < result.scenario().claims().size()
+                && result.scenario().claims().get(position).limitedMetric().isPresent();
+    }
+
+    /** If the run has not passed, the reasons and the problems come first, and only the conclusion follows them. */
+    private Answer ofWholeRun(Answer own, List<String> onRoles) {
+        Answer results = results(own, onRoles);
+        List<String> reasons = result.isInterrupted() ? List.of(interruption()) : failures();
+        Set<String> sentences = new LinkedHashSet<>();
+        if (result.isInterrupted() || result.outcome() != Status.PASS) {
+            reasons.stream().limit(1).forEach(sentences::add);
+            sentences.addAll(Emphasis.PROBLEM.in(results));
+        }
+        sentences.addAll(conclusion(own));
+        List<String> others = new ArrayList<>(results.sentences());
+        others.addAll(reasons);
+        others.removeAll(sentences);
+        sentences.addAll(others);
+        Answer answer = new Answer(ImmutableList.copyOf(sentences), results.evidence());
+        return result.outcome() == Status.PASS || isLive || result.scenario().hasPrograms() || hasUsersAlgorithm()
+                ? answer
+                : answer.showing(Emphasis.DETAIL.on(others));
+    }
+
+    private String interruption() {
+        long untested = result.verdicts().stream().filter(Verdict::isVacuous).count();
+        return "The run was interrupted at " + story.time(result.virtualNanos())
+                + (untested == 0 ? "" : ", which leaves " + Numbers.counted(untested, "check") + " untested")
+                + ". This answer describes only the run so far.";
+    }
+
+    /** An answer that marks no conclusion begins with it, apart from the problems of a run that has not passed. */
+    private List<String> conclusion(Answer own) {
+        List<String> marked = Emphasis.CONCLUSION.in(own);
+        if (!marked.isEmpty() || result.outcome() == Status.PASS) {
+            return marked;
+        }
+        return own.sentences().stream()
+                .filter(sentence -> !Emphasis.PROBLEM.in(own).contains(sentence))
+                .limit(1)
+                .toList();
+    }
+
+    private Answer results(Answer own, List<String> onRoles) {
+        ImmutableList.Builder<Section> evidence = ImmutableList.builder();
+        ImmutableList.Builder<String> sentences = ImmutableList.builder();
+        ImmutableList<String> ofChecks = ClaimSentences.of(result);
+        evidence.add(rows.endingWith(showsQuestion ? "" : randomLoss())).addAll(own.evidence());
+        sentences.addAll(own.sentences()).addAll(onRoles);
+        if (own.sentences().isEmpty() && ofChecks.isEmpty()) {
+            evidence.add(metrics(), passedChecks());
+            sentences.add(messages());
+        } else if (ProgramOverlay.isIn(result.scenario())) {
+            sentences.add(messages());
+        }
+        if (result.requests(ClientRequest.Outcome.REFUSED) + result.requests(ClientRequest.Outcome.UNANSWERED) > 0) {
+            sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
+        }
+        return Answer.in(List.of(
+                new Answer(sentences.addAll(ofChecks).build(), evidence.build()),
+                Emphasis.DETAIL.of(retransmissions().map(clause -> clause + ".").orElse(""))));
+    }
+
+    /** The effect of the network's random loss, as a clause; empty if the network has no such loss. */
+    private String randomLoss() {
+        if (isLive || result.scenario().network().base().loss().share() == 0) {
+            return "";
+        }
+        Measured reasons = result.metrics().get("dropped.by-reason");
+        double lost = reasons == null ? 0 : reasons.parts().getOrDefault(DropReason.LOSS.toString(), 0.0);
+        boolean hasPlannedLoss = result.ledger().lines().stream()
+                .anyMatch(line -> line.affected() > 0 && line.entry().fault().kind() == FaultKind.LOSS);
+        String ofMessages = "the network loses " + Numbers.grouped(lost, 0) + " of "
+                + Numbers.counted((long) count("messages.sent"), "message")
+                + (hasPlannedLoss ? ", including the planned loss" : " at random");
+        return retransmissions()
+                .map(clause -> lost == 0 ? clause + " on the lossy network" : ofMessages + ", and " + clause)
+                .orElse(ofMessages);
+    }
+
+    private Optional<String> retransmissions() {
+        long segments = (long) count("tcp.retransmissions");
+        return segments == 0 ? Optional.empty() : Optional.of("TCP repeats " + Numbers.counted(segments, "segment"));
+    }
+
+    /**
+     * The answer of a live command, with the failures of the run. The command knows of the nodes in other processes, so
+     * what the run has seen of roles and messages would mislead.
+     */
+    Answer only(Answer ofCommand) {
+        return Answer.in(List.of(
+                ofCommand,
+                new Answer(
+                        ImmutableList.<String>builder()
+                                .addAll(ClaimSentences.of(result))
+                                .addAll(failures())
+                                .build(),
+                        ImmutableList.of())));
+    }
+
+    /** The checks that keep the run from passing, or that a live run has left for the user to test. */
+    private ImmutableList<String> failures() {
+        return result.verdicts().stream()
+                .filter(verdict -> result.outcome() == Status.FAIL ? !verdict.holds() : verdict.isVacuous())
+                .filter(verdict ->
+                        result.outcome() != Status.PASS || !verdict.advice().isEmpty())
+                .limit(FAILURES_MAX)
+                .map(this::failure)
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The warnings that a short answer can do without. If a run has not passed, its first sentence says why. */
+    static ImmutableList<String> needlessWarnings(RunResult result) {
+        if (result.outcome() == Status.PASS) {
+            return ImmutableList.of();
+        }
+
+        return ImmutableList.<String>builder()
+                .addAll(Warnings.untested(result.verdicts()))
+                .addAll(
+                        result.scenario().hasPrograms()
+                                ? List.of()
+                                : List.of(RequestReport.notAllDone(Requests.summary(result::requests))))
+                .addAll(Warnings.unmeasured(result.scenario(), result.metrics()))
+                .build();
+    }
+
+    private Facts metrics() {
+        Set<String> names = new HashSet<>();
+        return Facts.topLevel(result.scenario().algorithms().stream()
+                .flatMap(algorithm -> algorithm.metrics().stream())
+                .filter(metric -> hasValue(metric) && names.add(metric.name()))
+                .limit(METRICS_MAX)
+                .map(metric -> new Fact("", metric.name(), value(metric) + " (" + metric.doc() + ")"))
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    /** A table with the observations of the first few checks. Failed ones get a sentence instead. */
+    private Table passedChecks() {
+        int room = rows.count() > FEW_ROWS ? 0 : CHECKS_MAX;
+        List<Verdict> passed = result.verdicts().stream()
+                .filter(verdict -> verdict.holds() && !verdict.isVacuous())
+                .limit(room)
+                .toList();
+        return Table.of("", "", passed)
+                .words("", "passed check", Verdict::name)
+                .with(Column.below("", "observed"), RunText::explanation)
+                .build();
+    }
+
+    private boolean hasValue(MetricDefinition metric) {
+        Measured measured = result.metrics().get(metric.name());
+        return measured != null && measured.samples() > 0 && measured.value().orElse(0) != 0;
+    }
+
+    private String value(MetricDefinition metric) {
+        return (Numbers.significant(count(metric.name()), 6) + " "
+                        + metric.unit().symbol())
+                .strip();
+    }
+
+    private String messages() {
+        long sent = (long) count("messages.sent");
+        long dropped = (long) count("messages.dropped");
+        String received = isLive
+                ? "This run has received " + Numbers.counted((long) count("messages.delivered"), "message")
+                        + " and sent "
+                : "";
+        if (sent == 0) {
+            return isLive ? received + "none." : "The nodes send no message.";
+        }
+        Measured types = result.metrics().get("messages.by-type");
+        Map<String, Double> counts = types == null ? ImmutableMap.of() : types.parts();
+        boolean hasMethods = counts.containsKey("Rmi") && !OF_RMI.containsAll(counts.keySet());
+        List<String> most = counts.entrySet().stream()
+                .filter(type -> !hasMethods || !OF_RMI.contains(type.getKey()))
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(hasMethods ? METHODS_MAX : TYPES_MAX)
+                .map(type -> Numbers.grouped(type.getValue(), 0) + " " + type.getKey())
+                .toList();
+        String losses = Numbers.grouped(dropped) + (dropped == 1 ? " is" : " are") + " dropped.";
+        return (isLive ? received + Numbers.grouped(sent) : "The nodes send " + Numbers.counted(sent, "message")) + " ("
+                + String.join(", ", most) + (counts.size() > most.size() ? " and others" : "") + ")"
+                + (dropped == 0 ? "." : "; " + losses);
+    }
+
+    private double count(String metric) {
+        Measured measured = result.metrics().get(metric);
+        return measured == null ? 0 : measured.value().orElse(0);
+    }
+
+    private String failure(Verdict verdict) {
+        String cause = RunText.explanation(verdict).strip();
+        String withoutFailure = result.outcome() == Status.PASS ? "was not tested" : "is vacuous";
+        return "The check '" + verdict.name() + "' "
+                + (verdict.holds() ? withoutFailure : "fails at " + story.time(verdict.atNanos()))
+                + ": " + cause
+                + (cause.endsWith(".") ? "" : ".");
+    }
+}

@@ -1,0 +1,5 @@
+/** Translates a scenario into the plan of a simulation. Start reading at {@code SimulationPlan}. */
+@NullMarked
+package dsim.scenarios.run.setup;
+
+import org.jspecify.annotations.NullMarked;
