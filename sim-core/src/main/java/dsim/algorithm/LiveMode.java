@@ -1,13 +1,10 @@
 package dsim.algorithm;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Storage;
-import dsim.document.Document;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,352 +36,83 @@ import java.util.function.ToIntFunction;
  * one node with the name of the command. The first group that runs this algorithm is the main group: it listens at
  * {@code --listen}. An option sets the parameter of that name in the main group, and in every other group that has such
  * a parameter and does not set it.
- *
- * @param <C> the configuration of the algorithm
- * @param <M> its messages
- * @param <O> further options of the command
  */
-public final class LiveMode<C extends Record, M, O extends Record> {
+public final class LiveMode {
+
+    private LiveMode() {}
 
     /** Options of a command that has no further ones. */
     public record NoOptions() {}
 
-    /** The command above. */
-    public enum Command {
-        /** Runs a client or a peer. */
-        LIVE,
-        /** Runs a server. */
-        SERVE
-    }
-
     /**
-     * Another spelling of an option.
+     * Builds a live mode. Every method is optional.
      *
-     * @param name the spelling, without hyphens in front
-     * @param parameter the parameter that it sets
-     * @param value the value that it sets; empty: it is given on the command line
-     * @param doc what it does; empty: what the parameter means
+     * @param <C> the configuration of the algorithm
+     * @param <M> its messages
+     * @param <O> further options of the command
      */
-    public record Alias(String name, String parameter, Optional<String> value, String doc) {}
+    public abstract static sealed class Builder<C extends Record, M, O extends Record>
+            permits LiveModeDefinition.Builder {
 
-    /**
-     * An option that writes a section of the report to a file.
-     *
-     * @param option its name, without hyphens in front
-     * @param section the key of a {@link dsim.document.Listing}
-     * @param doc what the file contains
-     */
-    public record SectionFile(String option, String section, String doc) {}
-
-    /** Internal: a dialect, and the port that is reserved for it. */
-    public record DialectPort(String dialect, int port) {}
-
-    /** A report made from a file, without a run. */
-    @FunctionalInterface
-    public interface FileReport<O> {
-
-        /**
-         * Makes the report.
-         *
-         * @throws IllegalArgumentException if the file has no such content; the message is shown to the user
-         */
-        Document of(O options, InputFile file, ProgressListener progress);
-    }
-
-    private final Builder<C, M, O> parts;
-    private final ImmutableList<Alias> aliases;
-    private final ImmutableList<SectionFile> files;
-
-    private LiveMode(Builder<C, M, O> parts) {
-        this.parts = parts;
-        this.aliases = parts.aliases.build();
-        this.files = parts.files.build();
-    }
-
-    public Command command() {
-        return parts.command;
-    }
-
-    /** Returns the name of the subcommand of {@code live} or {@code serve}. */
-    public String word() {
-        return parts.word;
-    }
-
-    public String summary() {
-        return parts.summary;
-    }
-
-    public Class<O> options() {
-        return parts.options;
-    }
-
-    public ImmutableList<Alias> aliases() {
-        return aliases;
-    }
-
-    public ImmutableList<SectionFile> files() {
-        return files;
-    }
-
-    /**
-     * The nodes that run.
-     *
-     * @param options further options as given
-     * @param now the time, in the time zone of the user
-     * @throws IllegalArgumentException if the options contradict each other; the message is shown to the user
-     */
-    public String scenario(O options, ZonedDateTime now) {
-        return parts.scenario.apply(options, now);
-    }
-
-    public int port(C config) {
-        return parts.port.applyAsInt(config);
-    }
-
-    /** The parameters that have another default in this command, with their values as they are written. */
-    public ImmutableMap<String, String> defaults() {
-        return parts.defaults.buildOrThrow();
-    }
-
-    /** Returns the parameters in which a host name is replaced by all its addresses. */
-    public ImmutableMap<String, Function<C, ImmutableList<Address>>> addressLists() {
-        return parts.addressLists.buildOrThrow();
-    }
-
-    /** Internal: see {@link Builder#dialectPort}. */
-    public Optional<DialectPort> dialectPort() {
-        return parts.dialectPort;
-    }
-
-    /**
-     * Internal: the parameters that an argument {@linkplain Builder#shorthand stands for}; none for an ordinary value.
-     */
-    public ImmutableMap<String, String> shorthand(String argument) {
-        return parts.shorthand.apply(argument);
-    }
-
-    /** Internal: see {@link Builder#expecting}. */
-    public Optional<String> expectations(C config) {
-        return parts.expectations.apply(config);
-    }
-
-    public boolean isIpv4Only() {
-        return parts.isIpv4Only;
-    }
-
-    /** See {@link Builder#servingIpv4Peers}. Internal: may change in any release. */
-    public boolean servesIpv4Peers() {
-        return parts.servesIpv4Peers;
-    }
-
-    public boolean isAnnouncingAddress() {
-        return parts.isAnnouncingAddress;
-    }
-
-    public boolean isSharingHost(C config) {
-        return parts.isSharingHost.test(config);
-    }
-
-    public Optional<Function<C, byte[]>> sampleRequest() {
-        return parts.sampleRequest;
-    }
-
-    /** Reads messages from a file for {@code --offline}, if the command supports that. */
-    public Optional<BiFunction<C, InputFile, MessageFile<M>>> offlineMessages() {
-        return parts.offlineMessages;
-    }
-
-    /** Makes a report from a file for {@code --offline}, if the command supports that. */
-    public Optional<FileReport<O>> offlineReport() {
-        return parts.offlineReport;
-    }
-
-    /**
-     * Creates the storage of the first node of the main group, if the command replaces the algorithm's storage.
-     *
-     * @param directory the working directory of the user
-     * @throws IllegalArgumentException if the stored data do not suit the options; the message is shown to the user
-     * @throws java.io.UncheckedIOException if a file cannot be read or written
-     */
-    public Optional<Storage<M>> storage(O options, Path directory) {
-        return parts.storage.map(factory -> factory.apply(options, directory));
-    }
-
-    public LiveObserver observer(LiveRequest<C, O> request) {
-        return parts.observer.apply(request);
-    }
-
-    /** A new model of the other programs of a run; empty if the mode has none. */
-    public Optional<LiveModel> model(C config) {
-        return parts.model.map(factory -> factory.apply(config));
-    }
-
-    /** Builds a live mode. Every method is optional. */
-    public static final class Builder<C extends Record, M, O extends Record> {
-
-        private final Command command;
-        private final String word;
-        private final String summary;
-        private final ImmutableList.Builder<Alias> aliases = ImmutableList.builder();
-        private final ImmutableList.Builder<SectionFile> files = ImmutableList.builder();
-        private final ImmutableMap.Builder<String, String> defaults = ImmutableMap.builder();
-        private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
-                ImmutableMap.builder();
-        private Optional<DialectPort> dialectPort = Optional.empty();
-        private Function<String, ImmutableMap<String, String>> shorthand = argument -> ImmutableMap.of();
-        private Function<C, Optional<String>> expectations = config -> Optional.empty();
-        private boolean isIpv4Only;
-        private boolean servesIpv4Peers;
-        private boolean isAnnouncingAddress;
-        private Predicate<C> isSharingHost = config -> false;
-        private Class<O> options;
-        private BiFunction<O, ZonedDateTime, String> scenario;
-        private ToIntFunction<C> port = config -> 0;
-        private Function<LiveRequest<C, O>, LiveObserver> observer = request -> event -> {};
-
-        private Optional<BiFunction<O, Path, Storage<M>>> storage = Optional.empty();
-        private Optional<BiFunction<C, InputFile, MessageFile<M>>> offlineMessages = Optional.empty();
-        private Optional<Function<C, LiveModel>> model = Optional.empty();
-        private Optional<FileReport<O>> offlineReport = Optional.empty();
-        private Optional<Function<C, byte[]>> sampleRequest = Optional.empty();
-
-        Builder(Command command, String word, String summary, String algorithm, Class<O> options) {
-            this.command = command;
-            this.word = word;
-            this.summary = summary;
-            this.options = options;
-            this.scenario = (none, now) -> "nodes: {" + word + ": {run: " + algorithm + "}}";
-        }
+        Builder() {}
 
         /**
          * Adds further options. Called before the methods that use them.
          *
          * @param record its components are annotated with {@link Param}; they hide parameters of the same name
          */
-        @SuppressWarnings("unchecked") // nothing has used the record before
-        public <P extends Record> Builder<C, M, P> options(Class<P> record) {
-            Builder<C, M, P> typed = (Builder<C, M, P>) this;
-            typed.options = record;
-            return typed;
-        }
+        public abstract <P extends Record> Builder<C, M, P> options(Class<P> record);
 
         /**
          * The nodes that run, made from the further options; see {@link LiveMode}.
          *
          * @param yaml throws {@link IllegalArgumentException} if the options contradict each other
          */
-        public Builder<C, M, O> scenario(Function<O, String> yaml) {
-            return scenario((given, now) -> yaml.apply(given));
-        }
+        public abstract Builder<C, M, O> scenario(Function<O, String> yaml);
 
         /** Sets a scenario like {@link #scenario(Function)}, which depends on the date or the time zone. */
-        public Builder<C, M, O> scenario(BiFunction<O, ZonedDateTime, String> yaml) {
-            scenario = yaml;
-            return this;
-        }
+        public abstract Builder<C, M, O> scenario(BiFunction<O, ZonedDateTime, String> yaml);
 
         /**
          * The port where the first node of the main group listens unless the user names one; any free port by default.
          */
-        public Builder<C, M, O> port(ToIntFunction<C> byConfig) {
-            port = byConfig;
-            return this;
-        }
+        public abstract Builder<C, M, O> port(ToIntFunction<C> byConfig);
 
         /**
          * A request that the server answers. A copy of the server gets it at startup, so that the first client does not
          * wait for classes to be loaded.
          */
-        public Builder<C, M, O> sampleRequest(Function<C, byte[]> bytes) {
-            sampleRequest = Optional.of(bytes);
-            return this;
-        }
+        public abstract Builder<C, M, O> sampleRequest(Function<C, byte[]> bytes);
 
         /** Gives a parameter of the main group another default in this command, which its help shows. */
-        public Builder<C, M, O> byDefault(String parameter, String value) {
-            defaults.put(parameter, value);
-            return this;
-        }
+        public abstract Builder<C, M, O> byDefault(String parameter, String value);
 
         /**
          * Replaces each host name in a list by all its addresses before the run, for names that resolve to several
          * peers.
          */
-        public Builder<C, M, O> everyAddress(String parameter, Function<C, ImmutableList<Address>> value) {
-            addressLists.put(parameter, value);
-            return this;
-        }
-
-        /**
-         * Internal: ties a value of {@code --dialect} to the server's port. The port selects the dialect, and with the
-         * dialect, an address needs no port.
-         */
-        public Builder<C, M, O> dialectPort(String dialect, int reserved) {
-            dialectPort = Optional.of(new DialectPort(dialect, reserved));
-            return this;
-        }
-
-        /**
-         * Internal: lets an argument stand for values of other parameters, as the name of a service stands for its URL
-         * and protocol.
-         *
-         * @param parameters returns no values for an ordinary argument; the user reads its
-         *     {@link IllegalArgumentException}
-         */
-        public Builder<C, M, O> shorthand(Function<String, ImmutableMap<String, String>> parameters) {
-            shorthand = parameters;
-            return this;
-        }
-
-        /**
-         * Internal: replaces the scenario's list {@code expect} if the parameters of the main group meet a condition.
-         */
-        public Builder<C, M, O> expecting(Predicate<C> when, String yaml) {
-            expectations = config -> when.test(config) ? Optional.of(yaml) : Optional.empty();
-            return this;
-        }
-
-        /**
-         * Warns if the server listens at an IPv6 address, which its peers could not announce. Internal: may change in
-         * any release.
-         */
-        public Builder<C, M, O> servingIpv4Peers() {
-            servesIpv4Peers = true;
-            return this;
-        }
+        public abstract Builder<C, M, O> everyAddress(String parameter, Function<C, ImmutableList<Address>> value);
 
         /** Refuses IPv6, for protocols that can write only IPv4 addresses. */
-        public Builder<C, M, O> ipv4Only() {
-            isIpv4Only = true;
-            return this;
-        }
+        public abstract Builder<C, M, O> ipv4Only();
 
         /**
          * Declares that the nodes announce the address at which they listen. Peers cannot connect to {@code 0.0.0.0},
          * so it is replaced by the interface towards the remote endpoint.
          */
-        public Builder<C, M, O> announcingAddress() {
-            isAnnouncingAddress = true;
-            return this;
-        }
+        public abstract Builder<C, M, O> announcingAddress();
 
         /**
          * Sets the condition under which the other groups of the scenario listen at the IP address of the main one, and
          * not on loopback.
          */
-        public Builder<C, M, O> sharingHost(Predicate<C> when) {
-            isSharingHost = when;
-            return this;
-        }
+        public abstract Builder<C, M, O> sharingHost(Predicate<C> when);
 
         /**
          * Another name of an option: {@code alias("count", "nodes")} makes {@code --count 3} the same as {@code --nodes
          * 3}.
          */
-        public Builder<C, M, O> alias(String name, String parameter) {
-            aliases.add(new Alias(name, parameter, Optional.empty(), ""));
-            return this;
-        }
+        public abstract Builder<C, M, O> alias(String name, String parameter);
 
         /**
          * A flag that sets a parameter: {@code flag("hang", "answers-after=never", "never answers")}.
@@ -392,66 +120,21 @@ public final class LiveMode<C extends Record, M, O extends Record> {
          * @param setting {@code parameter=value}
          * @param doc what it does, at most ten words, without a full stop
          */
-        public Builder<C, M, O> flag(String name, String setting, String doc) {
-            int equals = setting.indexOf('=');
-            aliases.add(new Alias(name, setting.substring(0, equals), Optional.of(setting.substring(equals + 1)), doc));
-            return this;
-        }
-
-        /**
-         * An option that writes a section of the report to a file: {@code file("write-block", "tampered-block", "writes
-         * ...")}.
-         *
-         * @param section the key of a {@link dsim.document.Listing}
-         * @param doc what it does, at most ten words, without a full stop
-         */
-        public Builder<C, M, O> file(String option, String section, String doc) {
-            files.add(new SectionFile(option, section, doc));
-            return this;
-        }
+        public abstract Builder<C, M, O> flag(String name, String setting, String doc);
 
         /**
          * Gives the first node of the main group a storage of real data, in place of the algorithm's storage.
          *
-         * @param factory has the options and the working directory; its exceptions are described at
-         *     {@link LiveMode#storage}
+         * @param factory has the options and the working directory; it throws {@link IllegalArgumentException} if the
+         *     stored data do not suit the options, and {@link java.io.UncheckedIOException} if a file cannot be read or
+         *     written
          */
-        public Builder<C, M, O> storage(BiFunction<O, Path, Storage<M>> factory) {
-            storage = Optional.of(factory);
-            return this;
-        }
+        public abstract Builder<C, M, O> storage(BiFunction<O, Path, Storage<M>> factory);
 
         /** Follows each run, to end it, judge it and report on it. */
-        public Builder<C, M, O> observer(Function<LiveRequest<C, O>, LiveObserver> perRun) {
-            observer = perRun;
-            return this;
-        }
-
-        /**
-         * Adds {@code --offline FILE}: the simulator delivers the messages of a file to one node at their times. No
-         * socket is opened; the observer reports on the run.
-         *
-         * @param reader throws {@link IllegalArgumentException} if the file is wrong; the message is shown to the user
-         */
-        public Builder<C, M, O> offline(BiFunction<C, InputFile, MessageFile<M>> reader) {
-            offlineMessages = Optional.of(reader);
-            return this;
-        }
-
-        /** Adds {@code --offline FILE}: a report is made from a file, without a run. */
-        public Builder<C, M, O> offline(FileReport<O> report) {
-            offlineReport = Optional.of(report);
-            return this;
-        }
+        public abstract Builder<C, M, O> observer(Function<LiveRequest<C, O>, LiveObserver> perRun);
 
         /** Lets {@code export --format scenario} turn a recording of this mode into a scenario. */
-        public Builder<C, M, O> model(Function<C, LiveModel> perRecording) {
-            model = Optional.of(perRecording);
-            return this;
-        }
-
-        LiveMode<C, M, O> build() {
-            return new LiveMode<>(this);
-        }
+        public abstract Builder<C, M, O> model(Function<C, LiveModel> perRecording);
     }
 }

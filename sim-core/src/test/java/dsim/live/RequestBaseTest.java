@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
+import dsim.actor.HostContext;
 import dsim.codec.RecordTransport;
 import dsim.live.control.Script;
 import dsim.random.Seed;
@@ -26,7 +27,7 @@ class RequestBaseTest {
             @Override
             public void onStart() {
                 bases.add(context.requestBase());
-                bases.add(context.processBase());
+                bases.add(HostContext.of(context).processBase());
             }
 
             @Override

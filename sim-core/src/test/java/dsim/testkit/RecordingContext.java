@@ -3,7 +3,7 @@ package dsim.testkit;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.actor.Observation;
 import dsim.codec.Schema;
 import dsim.random.Rng;
@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * assertEquals(List.of(new Sent(P1, new Alive()), ...), context.take()); }</pre>
  */
-public final class RecordingContext<M, T> implements Context<M, T> {
+public final class RecordingContext<M, T> implements HostContext<M, T> {
 
     /** An effect of the actor. */
     public sealed interface Effect {

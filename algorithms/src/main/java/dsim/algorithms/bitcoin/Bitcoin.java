@@ -13,8 +13,10 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
+import dsim.algorithm.LiveModeDefinition.Command;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Tolerance;
@@ -64,7 +66,7 @@ public final class Bitcoin implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> client() {
-        return Algorithm.named(
+        return AlgorithmDefinition.named(
                         "bitcoin-client",
                         ClientConfig.class,
                         BitcoinMessage.class,
@@ -96,7 +98,8 @@ public final class Bitcoin implements AlgorithmProvider {
                         "bitcoin-block", run -> new ClientReport(run.groups(ClientConfig.class), run.of(FETCHES)))
                 .narrator(BitcoinNarration.SENTENCES)
                 .appearances(run -> new ChainAppearances())
-                .live(
+                .command(
+                        Command.LIVE,
                         "bitcoin",
                         "fetches a Bitcoin block, tampers with it, and reports why nodes reject it",
                         mode -> mode.options(BlockOptions.class)
@@ -112,7 +115,7 @@ public final class Bitcoin implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> peer() {
-        return Algorithm.named(
+        return AlgorithmDefinition.named(
                         "bitcoin-peer",
                         PeerConfig.class,
                         BitcoinMessage.class,

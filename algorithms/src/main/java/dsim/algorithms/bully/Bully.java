@@ -2,6 +2,7 @@ package dsim.algorithms.bully;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
 import dsim.algorithms.election.ElectionDescription;
@@ -69,7 +70,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
-        return ImmutableList.of(Algorithm.named(
+        return ImmutableList.of(AlgorithmDefinition.named(
                         "bully",
                         Config.class,
                         BullyMessage.class,
@@ -86,9 +87,10 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .rejoinsWithoutState()
                 .revision(2, "a node that starts late is not the initial leader")
                 .revision(3, "nodes that start less than a second apart are not late")
-                .with(ElectionDescription.revisedCount(4))
-                .with(ElectionDescription.among(BullyMessage.class, new BullyMessage.StartElection(), Config::options))
-                .with(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
+                .include(ElectionDescription.revisedCount(4))
+                .include(ElectionDescription.among(
+                        BullyMessage.class, new BullyMessage.StartElection(), Config::options))
+                .include(ElectionDescription.of(Config::handoverWithin, BullyMessage.COUNTED, BullyMessage.PROBES))
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
                 .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)

@@ -6,6 +6,7 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithms.bully.Bully.Config.Bug;
 import dsim.algorithms.bully.BullyMessage.Coordinator;
 import dsim.algorithms.bully.BullyMessage.Election;
@@ -66,7 +67,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
     private final ProcessId self;
     private final Electorate electorate;
     private final Bully.Config config;
-    private final Context<BullyMessage, Timer> context;
+    private final HostContext<BullyMessage, Timer> context;
     private final ImmutableList<Member> above;
 
     /** Higher nodes whose connection ended during this election. */
@@ -88,7 +89,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         this.self = self;
         this.electorate = electorate;
         this.config = config;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.leader = new KnownLeader(self, context);
         this.strangers = new Strangers(electorate, context, this::announceIfLeader);
         this.orders = new OrderCheck(self, electorate, context, this::elect);

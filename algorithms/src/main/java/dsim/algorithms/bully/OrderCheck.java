@@ -2,6 +2,7 @@ package dsim.algorithms.bully;
 
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithms.bully.BullyMessage.Coordinator;
 import dsim.algorithms.bully.BullyMessage.Election;
 import dsim.algorithms.bully.BullyMessage.Ok;
@@ -33,7 +34,7 @@ final class OrderCheck {
 
     private final ProcessId self;
     private final Electorate electorate;
-    private final Context<BullyMessage, ?> context;
+    private final HostContext<BullyMessage, ?> context;
     private final Runnable elect;
     private final OppositeOrders opposite;
     private final Map<Address, Integer> tolerated = new HashMap<>();
@@ -42,7 +43,7 @@ final class OrderCheck {
         this.elect = elect;
         this.self = self;
         this.electorate = electorate;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.opposite = new OppositeOrders(
                 electorate.order(),
                 context,

@@ -9,6 +9,7 @@ import static dsim.fault.FaultKind.SLOW;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
 import dsim.algorithm.Tolerance;
@@ -46,7 +47,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
-        return ImmutableList.of(Algorithm.named(
+        return ImmutableList.of(AlgorithmDefinition.named(
                         "chang-roberts",
                         Config.class,
                         ChangRobertsMessage.class,
@@ -57,10 +58,11 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                 .assumes("no message is lost and no node crashes")
                 .revision(2, "a node that starts late is not the initial leader")
                 .revision(3, "nodes that start less than a second apart are not late")
-                .with(ElectionDescription.revisedCount(4))
-                .with(ElectionDescription.among(
+                .include(ElectionDescription.revisedCount(4))
+                .include(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
-                .with(ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
+                .include(
+                        ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
                 .metric(ElectionDescription.firstElection(ChangRobertsMessage.class, ImmutableMap.of()))
                 .observedTheory(ChangRobertsTheory::of)
                 .appearances(ElectionAppearances::onRing)

@@ -7,7 +7,7 @@ import static dsim.fault.FaultKind.PAUSE;
 import static dsim.fault.FaultKind.POWER_LOSS;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.MetricDefinition;
@@ -47,7 +47,7 @@ public final class ElectionDescription {
      * @param counted the messages of an election, each with the word under which it is counted
      * @param others further messages that are counted, but not in the total
      */
-    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> of(
+    public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> of(
             Function<C, Duration> handoverWithin,
             ImmutableMap<Class<?>, String> counted,
             ImmutableMap<Class<?>, String> others) {
@@ -112,7 +112,7 @@ public final class ElectionDescription {
     }
 
     /** The correction of the shared metrics, as the revision with the given number. */
-    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> revisedCount(int number) {
+    public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> revisedCount(int number) {
         return election -> election.revision(
                 number,
                 "starts at one instant are one election, and a start after an election has died out is another",
@@ -137,7 +137,7 @@ public final class ElectionDescription {
     }
 
     /** Transport by parameter, and the client request {@code elect}. */
-    public static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> among(
+    public static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> among(
             Class<M> messages, M startElection, Function<C, ElectionOptions> options) {
         Transport<M> datagrams = RecordTransport.datagram(messages);
         Transport<M> streams = RecordTransport.stream(messages);

@@ -2,6 +2,8 @@ package dsim.algorithms.gossip;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.LiveModeDefinition.Command;
 import dsim.algorithm.Sentences;
 import dsim.algorithm.Tolerance;
 import dsim.algorithms.gossip.live.LivePeers;
@@ -40,7 +42,7 @@ final class CourseNodes {
     private CourseNodes() {}
 
     static Algorithm<?, ?, ?> seed() {
-        return Algorithm.named("gossip-lab-seed", LabSeed.Config.class, LabMessage.class, LabSeed::new)
+        return AlgorithmDefinition.named("gossip-lab-seed", LabSeed.Config.class, LabMessage.class, LabSeed::new)
                 .summary("a gossip seed for peers of published programs")
                 // A seed keeps its list in memory only.
                 .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
@@ -53,7 +55,8 @@ final class CourseNodes {
                 .server()
                 .appearances(GossipAppearances::new)
                 .narrator(LabNarration.SENTENCES)
-                .live(
+                .command(
+                        Command.LIVE,
                         "gossip-seed",
                         "runs a seed of a gossip network, also for published programs",
                         mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}")
@@ -66,7 +69,7 @@ final class CourseNodes {
 
     /** The description of a node that asks for degrees. */
     static Algorithm<?, ?, ?> census() {
-        return Algorithm.named("gossip-lab-census", Census.Config.class, LabMessage.class, Census::new)
+        return AlgorithmDefinition.named("gossip-lab-census", Census.Config.class, LabMessage.class, Census::new)
                 .narrator(new Sentences()) // the report lists the answers
                 .summary("asks the seeds of a gossip network for the degrees of its peers")
                 .revision(2, JSON_CORRECTION)
@@ -78,7 +81,7 @@ final class CourseNodes {
     }
 
     static Algorithm<?, ?, ?> peer() {
-        return Algorithm.named("gossip-lab-peer", LabPeer.Config.class, LabMessage.class, LabPeer::new)
+        return AlgorithmDefinition.named("gossip-lab-peer", LabPeer.Config.class, LabMessage.class, LabPeer::new)
                 .summary("a gossip peer for networks of published programs")
                 .tolerates((config, nodes) -> config.detection().tolerance())
                 .localResult(GossipResult::new)
@@ -113,7 +116,7 @@ final class CourseNodes {
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
                 .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
                 .action("say", "makes a peer originate one more message", new Say(new Form(Dialect.HANDOUT, "")))
-                .with(GossipMetrics.ofNetworks(
+                .include(GossipMetrics.ofNetworks(
                         LabPeer.Config.class, LabPeer.Config::detection, LabPeer.Config::workload))
                 .localWarning(group -> new PeerSleep(group.config().detection()))
                 .appearances(JoinAppearances::new)

@@ -2,6 +2,7 @@ package dsim.algorithms.gossip;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Study;
 import dsim.algorithm.Tolerance;
@@ -40,7 +41,7 @@ public final class Gossip implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> seed() {
-        return Algorithm.<SeedConfig, GossipMessage, GossipSeed.Timer>named(
+        return AlgorithmDefinition.<SeedConfig, GossipMessage, GossipSeed.Timer>named(
                         "gossip-seed",
                         SeedConfig.class,
                         GossipMessage.class,
@@ -57,7 +58,7 @@ public final class Gossip implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> peer() {
-        return Algorithm.<PeerConfig, GossipMessage, GossipPeer.Timer>named(
+        return AlgorithmDefinition.<PeerConfig, GossipMessage, GossipPeer.Timer>named(
                         "gossip-peer",
                         PeerConfig.class,
                         GossipMessage.class,
@@ -70,8 +71,8 @@ public final class Gossip implements AlgorithmProvider {
                 .example("nodes: {seed: {run: gossip-seed, count: 3}, p: {run: gossip-peer, count: 7}}")
                 .transport(config -> transport(config.transport()))
                 .action("say", "makes a peer originate one more message", new GossipMessage.Say())
-                .with(GossipMetrics.ofNetworks(PeerConfig.class, PeerConfig::detection, PeerConfig::workload))
-                .with(GossipMetrics.ofLinks())
+                .include(GossipMetrics.ofNetworks(PeerConfig.class, PeerConfig::detection, PeerConfig::workload))
+                .include(GossipMetrics.ofLinks())
                 .localResult(GossipResult::new)
                 .rejoinsWithoutState()
                 .revision(2, "with misses: 1, a neighbour that answers before the next request is alive")

@@ -6,7 +6,7 @@ import static dsim.algorithm.MetricDefinition.Unit.SECONDS;
 
 import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.NodeGroup;
@@ -47,7 +47,7 @@ final class GossipMetrics {
     private GossipMetrics() {}
 
     /** Adds the checks and metrics that apply to every gossip network. */
-    static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofNetworks(
+    static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> ofNetworks(
             Class<C> config, Function<C, FailureDetection> detection, Function<C, GossipWorkload> workload) {
         Aggregate<Deaths> deaths = new Aggregate<>(run -> deaths(run.groups(config), detection));
         return peer -> peer.check(
@@ -86,7 +86,7 @@ final class GossipMetrics {
                         "no live peer is declared dead. A restarted peer may be declared dead if it was down for one of the missed replies. The check is vacuous if no peer has a neighbour",
                         (run, shared) -> GossipChecks.noFalseDeaths(shared.of(FAILURES), shared.of(MISSED)),
                         Trait.INVARIANT)
-                .with(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
+                .include(builder -> OverlayGraph.metrics(OVERLAY).forEach(builder::metric))
                 .metric(DELIVERIES.metric(
                         "gossip.coverage",
                         RATIO,
@@ -144,7 +144,7 @@ final class GossipMetrics {
     }
 
     /** Adds the checks and metrics that need peers which report their links, and messages which count their hops. */
-    static <C extends Record, M, T> Consumer<Algorithm.Builder<C, M, T>> ofLinks() {
+    static <C extends Record, M, T> Consumer<AlgorithmDefinition.Builder<C, M, T>> ofLinks() {
         return peer -> peer.check(
                         "seeds-know",
                         "the seeds list the correct degree of every live peer."

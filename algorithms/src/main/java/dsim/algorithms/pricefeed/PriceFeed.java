@@ -2,6 +2,7 @@ package dsim.algorithms.pricefeed;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithms.lab.Tally;
 import dsim.algorithms.pricefeed.protocol.FeedConfig;
@@ -21,7 +22,7 @@ public final class PriceFeed implements AlgorithmProvider {
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
-        return ImmutableList.of(Algorithm.<FeedConfig, FeedMessage, PriceFeedServer.Timer>named(
+        return ImmutableList.of(AlgorithmDefinition.<FeedConfig, FeedMessage, PriceFeedServer.Timer>named(
                         "pricefeed",
                         FeedConfig.class,
                         FeedMessage.class,

@@ -3,6 +3,7 @@ package dsim.algorithms.raft;
 import com.google.common.base.Splitter;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithms.raft.RaftInput.Get;
 import dsim.algorithms.raft.RaftInput.Put;
 import dsim.check.Operation;
@@ -21,7 +22,7 @@ final class KeyValueStore {
 
     private static final String LIVE_HOST = "127.0.0.1";
 
-    private final Context<?, ?> context;
+    private final HostContext<?, ?> context;
     private final Map<String, String> values = new HashMap<>();
 
     /** A forwarded command may be duplicated, and must take effect once (section 8 of the paper). */
@@ -33,8 +34,8 @@ final class KeyValueStore {
     private long operations;
 
     KeyValueStore(Context<?, ?> context) {
-        this.context = context;
-        this.operations = context.processBase() + context.requestBase();
+        this.context = HostContext.of(context);
+        this.operations = this.context.processBase() + context.requestBase();
     }
 
     /** Begins a write, and returns its command. */

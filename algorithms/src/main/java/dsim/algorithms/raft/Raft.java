@@ -3,6 +3,7 @@ package dsim.algorithms.raft;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.algorithm.MetricDefinition;
@@ -52,7 +53,7 @@ public final class Raft implements AlgorithmProvider {
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
-        return ImmutableList.of(Algorithm.named("raft", Config.class, RaftInput.class, RaftNode::new)
+        return ImmutableList.of(AlgorithmDefinition.named("raft", Config.class, RaftInput.class, RaftNode::new)
                 .summary("a replicated log with an elected leader (Ongaro, Ousterhout 2014)")
                 .assumes("what a node persists survives a crash")
                 .assumes("a majority of the nodes is up and connected; otherwise there is no leader")

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.raft.Raft.Config;
 import dsim.algorithms.raft.RaftMessage.Append;
@@ -49,7 +50,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
     }
 
     private final Config config;
-    private final Context<RaftInput, Timer> context;
+    private final HostContext<RaftInput, Timer> context;
     private final ImmutableList<Address> others;
     private final KeyValueStore store;
 
@@ -69,7 +70,7 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
 
     public RaftNode(GroupContext<Config> group, Context<RaftInput, Timer> context) {
         this.config = group.config();
-        this.context = context;
+        this.context = HostContext.of(context);
         this.store = new KeyValueStore(context);
         this.others = group.allNodes().stream()
                 .filter(node -> !node.equals(context.self()))

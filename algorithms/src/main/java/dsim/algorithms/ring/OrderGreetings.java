@@ -2,6 +2,7 @@ package dsim.algorithms.ring;
 
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithms.election.protocol.Electorate;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.OppositeOrders;
@@ -18,13 +19,13 @@ import dsim.algorithms.ring.RingMessage.Ack;
 final class OrderGreetings {
 
     private final Electorate electorate;
-    private final Context<RingMessage, ?> context;
+    private final HostContext<RingMessage, ?> context;
     private final Lap own;
     private final OppositeOrders opposite;
 
     OrderGreetings(ProcessId self, Electorate electorate, Context<RingMessage, ?> context) {
         this.electorate = electorate;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.own = new Lap(self, electorate.order() == IdOrder.LARGEST ? -1 : -2);
         this.opposite = new OppositeOrders(electorate.order(), context, this::greet);
     }

@@ -2,6 +2,7 @@ package dsim.algorithms.ring;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
@@ -57,7 +58,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
 
     @Override
     public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
-        return ImmutableList.of(Algorithm.named(
+        return ImmutableList.of(AlgorithmDefinition.named(
                         "ring",
                         Config.class,
                         RingMessage.class,
@@ -74,10 +75,10 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                 .revision(2, "a lap that has missed the return of a higher node starts a new election")
                 .revision(3, "a node that starts late is not the initial leader")
                 .revision(4, "nodes that start less than a second apart are not late")
-                .with(ElectionDescription.revisedCount(5))
+                .include(ElectionDescription.revisedCount(5))
                 .revision(6, "a process that starts during an election asks for the leader again")
-                .with(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
-                .with(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
+                .include(ElectionDescription.among(RingMessage.class, new RingMessage.StartElection(), Config::options))
+                .include(ElectionDescription.of(Config::coordinatorWithin, RingMessage.COUNTED, RingMessage.OTHERS))
                 .metric(ElectionDescription.firstElection(RingMessage.class, RingMessage.OTHERS))
                 .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .report("slow-laps", SlowLaps::new)

@@ -15,6 +15,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.CheckDefinition.Trait;
@@ -88,7 +89,7 @@ public final class BitTorrent implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> tracker() {
-        return Algorithm.named("torrent-tracker", TrackerConfig.class, TorrentMessage.class, Tracker::new)
+        return AlgorithmDefinition.named("torrent-tracker", TrackerConfig.class, TorrentMessage.class, Tracker::new)
                 .summary("BitTorrent tracker: gives peers the addresses of others")
                 .transport(any -> TRANSPORT)
                 .server()
@@ -116,7 +117,7 @@ public final class BitTorrent implements AlgorithmProvider {
     }
 
     private static Algorithm<?, ?, ?> peer() {
-        return Algorithm.<SwarmConfig, TorrentMessage, SwarmPeer.Timer>named(
+        return AlgorithmDefinition.<SwarmConfig, TorrentMessage, SwarmPeer.Timer>named(
                         "torrent-peer",
                         SwarmConfig.class,
                         TorrentMessage.class,
@@ -131,7 +132,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .localResult(DownloadResult::new)
                 .revision(2, "a peer that restarts with all pieces has the file", "peers-complete")
                 .appearances(TransferAppearances::ofSwarmWithDecisions)
-                .with(peer -> measured(peer, "peers", SwarmConfig.class, Distribution::ofSwarm))
+                .include(peer -> measured(peer, "peers", SwarmConfig.class, Distribution::ofSwarm))
                 .report("upload-limits", UploadLimits::new)
                 .metric(DOWNLOADS.metric(
                         "swarm.downloading",
@@ -156,7 +157,8 @@ public final class BitTorrent implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> fileTransfer() {
         // The groups must share one transport, or the simulator encodes every byte of the file.
         Map<Integer, FileTransport> byPieceLength = new ConcurrentHashMap<>();
-        return Algorithm.named("file-transfer", FileTransfer.Config.class, TorrentMessage.class, FileTransfer::new)
+        return AlgorithmDefinition.named(
+                        "file-transfer", FileTransfer.Config.class, TorrentMessage.class, FileTransfer::new)
                 .summary("client-server: every client downloads a file from one server")
                 .tolerates(
                         (config, nodes) -> Tolerance.of(PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER, CLOCK))
@@ -168,7 +170,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .storage(config -> new MemoryStorage(config.content().torrent(), false))
                 .assumes("the server does not crash: clients do not connect again")
                 .appearances(run -> TransferAppearances.ofServer(run.nodes()))
-                .with(transfer -> measured(transfer, "clients", FileTransfer.Config.class, Distribution::ofServer))
+                .include(transfer -> measured(transfer, "clients", FileTransfer.Config.class, Distribution::ofServer))
                 .report("throughput", ThroughputTable::new)
                 .observedTheory((run, shared) -> SwarmTheory.ofServer(run, shared.of(DOWNLOADS)))
                 .build();
@@ -180,7 +182,7 @@ public final class BitTorrent implements AlgorithmProvider {
      * @param nodes names the nodes that need the file
      */
     private static <C extends Record, T> void measured(
-            Algorithm.Builder<C, TorrentMessage, T> algorithm,
+            AlgorithmDefinition.Builder<C, TorrentMessage, T> algorithm,
             String nodes,
             Class<C> config,
             Function<List<NodeGroup<C>>, Distribution> distribution) {

@@ -3,7 +3,6 @@ package dsim.algorithms.uppercase;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
@@ -53,7 +52,7 @@ public final class UppercaseClient implements Actor<Text, UppercaseClient.Timer>
         finish(
                 why == DisconnectReason.CLOSED
                         ? "the server closed the connection without an answer"
-                        : DisconnectCause.describe(why, context.disconnectCause()));
+                        : context.describe(why));
     }
 
     @Override

@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
-import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.actor.Observation;
 import dsim.random.Rng;
 import dsim.random.Seed;
@@ -120,7 +120,7 @@ public final class SmallWorld<M, T> {
         sinks.forEach(sink -> sink.on(step));
     }
 
-    private final class Node implements Context<M, T> {
+    private final class Node implements HostContext<M, T> {
 
         private final Address address;
         private final ActorFactory<M, T> role;

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Tolerance;
 import dsim.fault.FaultSchedule;
 import dsim.fault.FaultSchedule.Entry;
@@ -31,7 +31,7 @@ final class DownLimit {
     }
 
     private final Scenario scenario;
-    private final Algorithm<?, ?, ?> algorithm;
+    private final AlgorithmDefinition<?, ?, ?> algorithm;
     private final ImmutableSet<Address> nodes;
     private final Tolerance tolerance;
 

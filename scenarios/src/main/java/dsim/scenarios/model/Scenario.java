@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.Deployment.ClientAction;
 import dsim.algorithm.Deployment.NodeGroup;
@@ -84,9 +84,9 @@ public record Scenario(
     }
 
     /** The distinct algorithms of the groups, in the order of the groups. */
-    public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
+    public ImmutableList<AlgorithmDefinition<?, ?, ?>> algorithms() {
         return groups.stream()
-                .<Algorithm<?, ?, ?>>map(Group::algorithm)
+                .<AlgorithmDefinition<?, ?, ?>>map(Group::algorithm)
                 .distinct()
                 .collect(ImmutableList.toImmutableList());
     }
@@ -102,14 +102,14 @@ public record Scenario(
     }
 
     /** The groups whose nodes run an algorithm, in the order of the file. */
-    public ImmutableList<Group> groupsThatRun(Algorithm<?, ?, ?> algorithm) {
+    public ImmutableList<Group> groupsThatRun(AlgorithmDefinition<?, ?, ?> algorithm) {
         return groups.stream()
                 .filter(group -> group.algorithm().equals(algorithm))
                 .collect(ImmutableList.toImmutableList());
     }
 
     /** The part of this scenario that concerns an algorithm which at least one group runs. */
-    public <C extends Record> Deployment<C> deployment(Algorithm<C, ?, ?> algorithm) {
+    public <C extends Record> Deployment<C> deployment(AlgorithmDefinition<C, ?, ?> algorithm) {
         ImmutableList<NodeGroup<C>> running = groupsThatRun(algorithm).stream()
                 .map(group -> new NodeGroup<>(
                         group.name(),

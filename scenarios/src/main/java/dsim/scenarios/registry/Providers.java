@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.Resources;
 import dsim.algorithm.ActionDefinition;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.MetricDefinition;
@@ -133,9 +134,9 @@ final class Providers {
      *
      * @throws AlgorithmLoadingException if two have the same name
      */
-    ImmutableMap<String, Supplier<Algorithm<?, ?, ?>>> algorithms() {
+    ImmutableMap<String, Supplier<AlgorithmDefinition<?, ?, ?>>> algorithms() {
         Map<String, Class<?>> owners = new LinkedHashMap<>();
-        ImmutableMap.Builder<String, Supplier<Algorithm<?, ?, ?>>> byName = ImmutableMap.builder();
+        ImmutableMap.Builder<String, Supplier<AlgorithmDefinition<?, ?, ?>>> byName = ImmutableMap.builder();
         for (ServiceLoader.Provider<AlgorithmProvider> provider : found) {
             Supplier<ImmutableList<Algorithm<?, ?, ?>>> all = Suppliers.memoize(() -> described(provider));
             for (String name : names(provider.type())) {
@@ -159,9 +160,10 @@ final class Providers {
     }
 
     /** The algorithm with a name, after validation of its description. */
-    private static Algorithm<?, ?, ?> checked(
+    private static AlgorithmDefinition<?, ?, ?> checked(
             String name, ImmutableList<Algorithm<?, ?, ?>> described, Class<?> provider) {
-        Algorithm<?, ?, ?> algorithm = Scope.find(described, Algorithm::name, name)
+        AlgorithmDefinition<?, ?, ?> algorithm = Scope.find(described, Algorithm::name, name)
+                .map(AlgorithmDefinition::of)
                 .orElseThrow(() -> new AlgorithmLoadingException(nameWithJar(provider) + " is annotated with the name '"
                         + name + "', but describes " + described));
         try {

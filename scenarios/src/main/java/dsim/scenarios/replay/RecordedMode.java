@@ -1,8 +1,9 @@
 package dsim.scenarios.replay;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.LiveMode;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.algorithm.LiveModel;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
@@ -22,7 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The command {@code live WORD} or {@code serve WORD} that made a recording. */
-public record RecordedMode<C extends Record, O extends Record>(Recording recording, LiveMode<C, ?, O> mode, C config) {
+public record RecordedMode<C extends Record, O extends Record>(
+        Recording recording, LiveModeDefinition<C, ?, O> mode, C config) {
 
     /**
      * The mode of a recording; empty for {@code live run}. The scenario of a mode has its word as name, and no fixed
@@ -38,7 +40,7 @@ public record RecordedMode<C extends Record, O extends Record>(Recording recordi
     }
 
     private static <C extends Record> Stream<RecordedMode<?, ?>> modes(
-            Recording recording, Algorithm<C, ?, ?> algorithm, Object config) {
+            Recording recording, AlgorithmDefinition<C, ?, ?> algorithm, Object config) {
         return algorithm.liveModes().stream()
                 .filter(mode -> mode.word().equals(recording.plan().name()))
                 .map(mode ->

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.RoleDefinition;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.program.WatchRule;
@@ -60,7 +60,7 @@ public final class Scope {
             String name,
             Optional<OptionalInt> count,
             ImmutableSet<Integer> without,
-            Optional<Algorithm<?, ?, ?>> algorithm,
+            Optional<AlgorithmDefinition<?, ?, ?>> algorithm,
             Supplier<ImmutableList<Address>> memoized) {
 
         ImmutableList<Address> nodes() {
@@ -217,7 +217,7 @@ public final class Scope {
             String name,
             Optional<OptionalInt> count,
             ImmutableSet<Integer> without,
-            Optional<Algorithm<?, ?, ?>> algorithm) {
+            Optional<AlgorithmDefinition<?, ?, ?>> algorithm) {
         Supplier<ImmutableList<Address>> nodes = Suppliers.memoize(
                 () -> count.map(known -> Group.addresses(name, known, without)).orElseGet(ImmutableList::of));
         groups.put(name, new DeclaredGroup(name, count, without, algorithm, nodes));
@@ -275,7 +275,8 @@ public final class Scope {
     /** The node to suggest in an error message: the first node that runs a server, or else a placeholder. */
     String likelyServer() {
         return groups.values().stream()
-                .filter(group -> group.algorithm().filter(Algorithm::isServer).isPresent())
+                .filter(group ->
+                        group.algorithm().filter(AlgorithmDefinition::isServer).isPresent())
                 .flatMap(group -> group.nodes().stream())
                 .map(Address::host)
                 .findFirst()
@@ -283,14 +284,14 @@ public final class Scope {
     }
 
     /** The known algorithms of all groups. */
-    public ImmutableSet<Algorithm<?, ?, ?>> algorithms() {
+    public ImmutableSet<AlgorithmDefinition<?, ?, ?>> algorithms() {
         return groups.values().stream()
                 .flatMap(group -> group.algorithm().stream())
                 .collect(ImmutableSet.toImmutableSet());
     }
 
     /** The known algorithms of these nodes. */
-    public ImmutableSet<Algorithm<?, ?, ?>> algorithmsOf(ImmutableList<Address> nodes) {
+    public ImmutableSet<AlgorithmDefinition<?, ?, ?>> algorithmsOf(ImmutableList<Address> nodes) {
         Set<Address> wanted = new HashSet<>(nodes);
         return groups.values().stream()
                 .filter(group -> Iterables.any(group.nodes(), wanted::contains))

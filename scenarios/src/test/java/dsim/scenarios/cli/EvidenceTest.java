@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.program.check.ProgramAlgorithm;
@@ -123,7 +123,7 @@ class EvidenceTest {
 
     @Test
     void explainsForEachCheckWhatItJudgesAndWhenItIsVacuous() {
-        List<Algorithm<?, ?, ?>> algorithms =
+        List<AlgorithmDefinition<?, ?, ?>> algorithms =
                 new ArrayList<>(AlgorithmRegistry.ofClassPath().algorithms());
         algorithms.add(ProgramAlgorithm.ALGORITHM);
 

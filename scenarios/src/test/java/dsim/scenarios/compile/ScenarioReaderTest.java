@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Range;
 import dsim.check.Linearizable;
@@ -96,7 +96,7 @@ class ScenarioReaderTest {
                         Optional.empty()));
     }
 
-    private static <C extends Record> Check<C> check(Algorithm<C, ?, ?> algorithm, String name) {
+    private static <C extends Record> Check<C> check(AlgorithmDefinition<C, ?, ?> algorithm, String name) {
         return new Check<>(
                 algorithm,
                 Scope.find(algorithm.checks(), CheckDefinition::name, name).orElseThrow());

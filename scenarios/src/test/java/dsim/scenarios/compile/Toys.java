@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.MetricDefinition.Unit;
 import dsim.algorithm.Param;
@@ -76,7 +76,7 @@ public final class Toys {
             @Param(value = "the number of the node", min = "1", max = "1000")
             int id) {}
 
-    static final Algorithm<BullyConfig, Word, Integer> BULLY = Algorithm.named(
+    static final AlgorithmDefinition<BullyConfig, Word, Integer> BULLY = AlgorithmDefinition.named(
                     "bully", BullyConfig.class, Word.class, Silent::new)
             .summary("does nothing")
             .identity(StudentId.class)
@@ -91,7 +91,7 @@ public final class Toys {
             .role("leader", "who leads", Nobody::new)
             .build();
 
-    static final Algorithm<NoConfig, Word, Integer> RING = Algorithm.named(
+    static final AlgorithmDefinition<NoConfig, Word, Integer> RING = AlgorithmDefinition.named(
                     "ring", NoConfig.class, Word.class, Silent::new)
             .summary("does nothing")
             .identity(RingId.class)
@@ -101,7 +101,7 @@ public final class Toys {
             .role("leader", "who leads", Nobody::new)
             .build();
 
-    static final Algorithm<StoreConfig, Word, Integer> STORE = Algorithm.named(
+    static final AlgorithmDefinition<StoreConfig, Word, Integer> STORE = AlgorithmDefinition.named(
                     "store", StoreConfig.class, Word.class, Silent::new)
             .summary("does nothing")
             .action("put", "keeps a value", Put.class, put -> new Word(put.key() + put.value()))

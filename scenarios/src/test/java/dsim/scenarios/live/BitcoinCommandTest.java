@@ -112,8 +112,8 @@ class BitcoinCommandTest {
         bytes[bytes.length - 1] ^= 1;
         Files.write(directory.resolve("chain.blk"), bytes);
 
-        JsonNode broken =
-                JSON.readTree(live("--offline chain.blk --height 1 --no-tamper --json").out());
+        JsonNode broken = JSON.readTree(
+                live("--offline chain.blk --height 1 --no-tamper --json").out());
         JsonNode sound = json("--offline shipped --network regtest --height 1");
 
         assertEquals("bad-txnmrklroot", broken.at("/rules/0/reasons/0/reject").asString(), broken.toString());

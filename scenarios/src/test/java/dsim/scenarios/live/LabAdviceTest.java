@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Algorithm;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithm.advice.AdvisingObserver;
@@ -26,17 +26,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The advice of the labs appears exactly when it applies. Observers of live commands can follow a simulation too. */
 class LabAdviceTest {
 
-    private static <C extends Record> AdvisingObserver observer(Algorithm<C, ?, ?> algorithm) {
+    private static <C extends Record> AdvisingObserver observer(AlgorithmDefinition<C, ?, ?> algorithm) {
         return (AdvisingObserver) observer(
                 ModeOptions.record(algorithm.config(), ImmutableMap.of()),
                 algorithm.liveModes().get(0));
     }
 
-    private static <C extends Record, O extends Record> LiveObserver observer(C config, LiveMode<C, ?, O> mode) {
+    private static <C extends Record, O extends Record> LiveObserver observer(
+            C config, LiveModeDefinition<C, ?, O> mode) {
         return mode.observer(new LiveRequest<>(config, ModeOptions.record(mode.options(), ImmutableMap.of()), () -> 0));
     }
 
-    private static <C extends Record> LiveObserver observerOf(Group group, Algorithm<C, ?, ?> algorithm) {
+    private static <C extends Record> LiveObserver observerOf(Group group, AlgorithmDefinition<C, ?, ?> algorithm) {
         return observer(
                 algorithm.config().cast(group.program().config()),
                 algorithm.liveModes().get(0));

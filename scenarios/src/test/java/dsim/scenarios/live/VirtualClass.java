@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Actor;
 import dsim.actor.ActorFactory;
 import dsim.actor.Address;
-import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.actor.Observation;
 import dsim.algorithms.bully.BullyMessage;
 import dsim.algorithms.election.protocol.ElectionObservation;
@@ -103,7 +103,7 @@ final class VirtualClass {
         return task;
     }
 
-    private final class Member implements Context<Object, Object> {
+    private final class Member implements HostContext<Object, Object> {
 
         private final Address address;
         private final long base;

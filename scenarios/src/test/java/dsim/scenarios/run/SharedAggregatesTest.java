@@ -8,7 +8,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.algorithm.Aggregate;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.GroupContext;
 import dsim.check.Condition;
 import dsim.check.RoleTracker;
@@ -60,7 +60,7 @@ class SharedAggregatesTest {
 
     private static final Aggregate<Starts> STARTS = new Aggregate<>(Starts::new);
 
-    private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.of(ImmutableList.of(Algorithm.named(
+    private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.of(ImmutableList.of(AlgorithmDefinition.named(
                     "idle", Config.class, Silence.class, Idler::new)
             .summary("does nothing")
             .role("started", "a node that has started", STARTS)

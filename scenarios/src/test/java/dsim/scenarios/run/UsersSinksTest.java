@@ -8,7 +8,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.algorithm.Aggregate;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.Condition;
@@ -114,9 +114,9 @@ class UsersSinksTest {
     private final Probe probe = new Probe();
     private final Log listener = new Log();
 
-    private RunResult run(UnaryOperator<Algorithm.Builder<Config, Note, Never>> addition, String more) {
-        Algorithm<Config, Note, Never> algorithm = addition.apply(
-                        Algorithm.named("sender", Config.class, Note.class, Sender::new)
+    private RunResult run(UnaryOperator<AlgorithmDefinition.Builder<Config, Note, Never>> addition, String more) {
+        AlgorithmDefinition<Config, Note, Never> algorithm = addition.apply(
+                        AlgorithmDefinition.named("sender", Config.class, Note.class, Sender::new)
                                 .summary("sends a note to all nodes"))
                 .build();
         return ScenarioRun.of(

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Revision;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.schema.ConfigSchema;
@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 /** The switches that {@code @Corrects} marks. */
 class CorrectionSwitchesTest {
 
-    private static final ImmutableList<Algorithm<?, ?, ?>> ALGORITHMS =
+    private static final ImmutableList<AlgorithmDefinition<?, ?, ?>> ALGORITHMS =
             AlgorithmRegistry.ofClassPath().algorithms();
 
     @Test
     void belongToARevisionThatChangesEvents() {
-        for (Algorithm<?, ?, ?> algorithm : ALGORITHMS) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : ALGORITHMS) {
             List<Integer> revisions = algorithm.revisions().stream()
                     .filter(Revision::changesEvents)
                     .map(Revision::number)

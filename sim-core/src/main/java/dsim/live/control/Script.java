@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param requests the messages of clients
  * @param faults the subjects of the faults' events
  * @param network decides the fate of the datagrams between the nodes; empty if only the real network does
- * @param hasOtherProcesses what the actors learn from {@link dsim.actor.Context#hasOtherProcesses}
- * @param processBase what they learn from {@link dsim.actor.Context#processBase}
+ * @param hasOtherProcesses what the actors learn from {@link dsim.actor.HostContext#hasOtherProcesses}
+ * @param processBase what they learn from {@link dsim.actor.HostContext#processBase}
  */
 public record Script(
         ImmutableList<Object> requests,

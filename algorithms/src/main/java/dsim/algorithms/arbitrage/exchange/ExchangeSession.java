@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.FellBehind;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.Interrupted;
 import dsim.algorithms.arbitrage.exchange.ExchangeObservation.PairsChosen;
@@ -100,7 +101,7 @@ public final class ExchangeSession<T> {
     private final ExchangeConfig config;
     private final Address server;
     private final Duration silenceAfter;
-    private final Context<FeedMessage, T> context;
+    private final HostContext<FeedMessage, T> context;
     private final Timers<T> timers;
     private final Listener listener;
     private Optional<Line> open = Optional.empty();
@@ -116,7 +117,7 @@ public final class ExchangeSession<T> {
         this.config = config;
         this.server = server;
         this.silenceAfter = silenceAfter;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.timers = timers;
         this.listener = listener;
     }

@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
 import dsim.algorithm.advice.Scripted;
@@ -86,7 +87,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
 
     /** {@code run: currency-exchange}. */
     public static Algorithm<?, ?, ?> algorithm() {
-        return Algorithm.<Config, FeedMessage, Timer>named(
+        return AlgorithmDefinition.<Config, FeedMessage, Timer>named(
                         "currency-exchange",
                         Config.class,
                         FeedMessage.class,

@@ -6,6 +6,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithms.arbitrage.exchange.ExchangeSession;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.BestTriangle;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
@@ -83,7 +84,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     private static final Duration ASK_AGAIN_AFTER = Duration.ofSeconds(2);
 
     private final ArbitrageConfig config;
-    private final Context<FeedMessage, Timer> context;
+    private final HostContext<FeedMessage, Timer> context;
     private final QuoteBoard board;
     private final Optional<ExchangeSession<Timer>> session;
     private final Map<ImmutableList<Currency>, Duration> foundAt = new LinkedHashMap<>();
@@ -97,7 +98,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
 
     public ArbitrageDetector(ArbitrageConfig config, Context<FeedMessage, Timer> context) {
         this.config = config;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.board = new QuoteBoard(config);
         Optional<Address> exchange = config.isOnExchange() ? config.source() : Optional.empty();
         this.session = exchange.map(server -> new ExchangeSession<>(

@@ -2,6 +2,7 @@ package dsim.algorithms.chord.protocol;
 
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithms.chord.protocol.ChordMessage.Body;
 import dsim.algorithms.chord.protocol.ChordMessage.Envelope;
 import dsim.algorithms.chord.protocol.ChordNode.Timer;
@@ -29,7 +30,7 @@ final class Calls {
 
     private record Call(Address to, Consumer<Body> onAnswer, Runnable onSilence) {}
 
-    private final Context<ChordMessage, Timer> context;
+    private final HostContext<ChordMessage, Timer> context;
     private final Duration answerWithin;
     private final boolean isConnectionPerCall;
     private final OwnMembers ownMembers;
@@ -50,8 +51,8 @@ final class Calls {
             Duration answerWithin,
             boolean isConnectionPerCall,
             OwnMembers ownMembers) {
-        this.context = context;
-        this.latest = context.processBase() + context.requestBase();
+        this.context = HostContext.of(context);
+        this.latest = this.context.processBase() + context.requestBase();
         this.answerWithin = answerWithin;
         this.isConnectionPerCall = isConnectionPerCall;
         this.ownMembers = ownMembers;

@@ -8,6 +8,7 @@ import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
 import dsim.algorithms.chord.input.CsvTable;
@@ -102,7 +103,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
     private final Peer self;
     private final Peer node;
     private final WireFormat format;
-    private final Context<ChordMessage, Timer> context;
+    private final HostContext<ChordMessage, Timer> context;
     private final Calls calls;
     private final Iterator<Action> unsent;
     private final int keys;
@@ -117,7 +118,7 @@ public final class ChordClient implements Actor<ChordMessage, Timer> {
         this.self = new Peer(Envelope.ANY, context.self());
         this.node = new Peer(Envelope.ANY, node);
         this.format = format;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.calls = Calls.ofClient(context, PATIENCE, format.isOfCourse());
         this.unsent = actions.iterator();
         this.keys = keys;

@@ -8,6 +8,7 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.chord.protocol.ChordConfig.Beginning;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
@@ -57,7 +58,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     private static final Duration JOIN_PAUSE = Duration.ofSeconds(1);
 
     private final ChordConfig config;
-    private final Context<ChordMessage, Timer> context;
+    private final HostContext<ChordMessage, Timer> context;
     private final ClientHistory history;
     private final ImmutableList<Address> nodes;
     private final ImmutableList<Peer> ring;
@@ -80,7 +81,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             ImmutableList<Peer> own,
             Context<ChordMessage, Timer> context) {
         this.config = config;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.history = new ClientHistory(context);
         this.nodes = nodes;
         this.ring = ring;

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
 import dsim.algorithms.clocks.protocol.BerkeleyMessage.Candidacy;
@@ -88,7 +89,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
     }
 
     private final Config config;
-    private final Context<BerkeleyMessage, Timer> context;
+    private final HostContext<BerkeleyMessage, Timer> context;
     private final ImmutableList<Address> nodes;
     private final ClockDiscipline<Timer> clock;
 
@@ -110,8 +111,8 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
 
     public BerkeleyNode(GroupContext<Config> group, Context<BerkeleyMessage, Timer> context) {
         this.config = group.config();
-        this.context = context;
-        this.round = context.processBase() + context.requestBase();
+        this.context = HostContext.of(context);
+        this.round = this.context.processBase() + context.requestBase();
         this.nodes = config.members().orElse(group.allNodes());
         this.clock = new ClockDiscipline<>(context, config.adjust(), Timer.SAMPLE, Timer.SLEW);
     }

@@ -3,8 +3,8 @@ package dsim.algorithms.clocks.protocol;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
-import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
@@ -66,13 +66,13 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
             ClockOrigin clockFrom) {}
 
     private final Config config;
-    private final Context<CourseMessage, Timer> context;
+    private final HostContext<CourseMessage, Timer> context;
     private final ClockDiscipline<Timer> clock;
     private final SwingDetector swings;
 
     public CourseSlave(GroupContext<Config> group, Context<CourseMessage, Timer> context) {
         this.config = group.config();
-        this.context = context;
+        this.context = HostContext.of(context);
         this.clock = new ClockDiscipline<>(context, config.adjust(), Timer.SAMPLE, Timer.SLEW);
         this.swings = new SwingDetector(config.needsSteadySwing());
     }
@@ -126,7 +126,7 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
     @Override
     public void onDisconnect(Address master, DisconnectReason why) {
         context.cancelTimer(Timer.REPORT);
-        context.emit(new MasterDisconnected(master, DisconnectCause.describe(why, context.disconnectCause())));
+        context.emit(new MasterDisconnected(master, context.describe(why)));
         if (context.adaptsToOtherProcesses()) {
             context.setTimer(Timer.RECONNECT, config.every());
         }

@@ -3,6 +3,7 @@ package dsim.algorithms.election.protocol;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,7 +22,7 @@ public final class LeaderProbes<M, T> {
 
     private final Protocol<M, T> protocol;
     private final Electorate electorate;
-    private final Context<M, T> context;
+    private final HostContext<M, T> context;
     private final KnownLeader leader;
     private final PendingTimer<T> timer;
     private final Runnable elect;
@@ -47,7 +48,7 @@ public final class LeaderProbes<M, T> {
             Runnable elect) {
         this.protocol = protocol;
         this.electorate = electorate;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.leader = leader;
         this.timer = timer;
         this.elect = elect;

@@ -3,6 +3,7 @@ package dsim.algorithms.election.protocol;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.actor.Observation;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class Strangers {
     public record IdentitiesAgree(Address sender) implements Observation {}
 
     private final Electorate electorate;
-    private final Context<?, ?> context;
+    private final HostContext<?, ?> context;
     private final Consumer<Address> onDifference;
     private final Set<Address> differing = new HashSet<>();
 
@@ -36,7 +37,7 @@ public final class Strangers {
     public Strangers(Electorate electorate, Context<?, ?> context, Consumer<Address> onDifference) {
         this.onDifference = onDifference;
         this.electorate = electorate;
-        this.context = context;
+        this.context = HostContext.of(context);
     }
 
     /** Whether to handle a message that names no identity, and does not make this node wait for its sender. */

@@ -7,6 +7,7 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithm.Range;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.protocol.ElectionObservation.Withdrew;
@@ -66,7 +67,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     private final ProcessId self;
     private final GcdBullyConfig config;
-    private final Context<GroupMessage, Timer> context;
+    private final HostContext<GroupMessage, Timer> context;
     private final KnownLeader leader;
     private final PendingTimer<Timer> timer;
     private final KnownMembers members;
@@ -87,7 +88,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
     GcdBully(ProcessId self, GcdBullyConfig config, Context<GroupMessage, Timer> context) {
         this.self = self;
         this.config = config;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.leader = new KnownLeader(self, context);
         this.timer = new PendingTimer<>(context);
         this.members = new KnownMembers(self, context.self(), config);

@@ -5,6 +5,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithm.Param;
 import dsim.algorithms.gcd.protocol.GcdObservation.Finished;
 import dsim.algorithms.gcd.protocol.GcdObservation.GcdRefused;
@@ -53,14 +54,14 @@ public final class GcdClient implements Actor<GroupMessage, GcdClient.Timer> {
 
     private final Config config;
     private final Address gcd;
-    private final Context<GroupMessage, Timer> context;
+    private final HostContext<GroupMessage, Timer> context;
     private final Set<Address> greeted = new LinkedHashSet<>();
     private boolean isListed;
 
     public GcdClient(Config config, Context<GroupMessage, Timer> context) {
         this.config = config;
         this.gcd = config.gcd();
-        this.context = context;
+        this.context = HostContext.of(context);
     }
 
     @Override

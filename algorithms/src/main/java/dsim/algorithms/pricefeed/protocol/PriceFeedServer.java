@@ -7,6 +7,7 @@ import com.google.common.net.InetAddresses;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithms.pricefeed.input.QuoteScript;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
@@ -58,7 +59,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
     }
 
     private final FeedConfig config;
-    private final Context<FeedMessage, Timer> context;
+    private final HostContext<FeedMessage, Timer> context;
     private final Fluctuation prices;
     private final Map<Address, Duration> subscribedUntil = new LinkedHashMap<>();
 
@@ -72,7 +73,7 @@ public final class PriceFeedServer implements Actor<FeedMessage, PriceFeedServer
 
     public PriceFeedServer(FeedConfig config, Context<FeedMessage, Timer> context) {
         this.config = config;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.prices = new Fluctuation(config, context.random("prices"), context.random("plan"));
     }
 

@@ -1,6 +1,7 @@
 package dsim.algorithms.torrent.live;
 
 import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.LiveMode;
 import dsim.algorithms.torrent.protocol.MemoryStorage;
 import dsim.algorithms.torrent.protocol.SwarmPeer;
@@ -20,7 +21,7 @@ public final class TorrentClient {
     private TorrentClient() {}
 
     public static Algorithm<?, ?, ?> algorithm() {
-        return Algorithm.<ClientConfig, TorrentMessage, SwarmPeer.Timer>named(
+        return AlgorithmDefinition.<ClientConfig, TorrentMessage, SwarmPeer.Timer>named(
                         "torrent-client",
                         ClientConfig.class,
                         TorrentMessage.class,

@@ -4,6 +4,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.actor.Storage;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
@@ -47,7 +48,7 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
 
     private final Config config;
     private final Torrent torrent;
-    private final Context<TorrentMessage, Timer> context;
+    private final HostContext<TorrentMessage, Timer> context;
 
     /** The clients for which the storage reads a block, in the order of its answers. */
     private final Queue<Address> waiting = new ArrayDeque<>();
@@ -59,7 +60,7 @@ public final class FileTransfer implements Actor<TorrentMessage, FileTransfer.Ti
     public FileTransfer(GroupContext<Config> group, Context<TorrentMessage, Timer> context) {
         this.config = group.config();
         this.torrent = config.content().torrent();
-        this.context = context;
+        this.context = HostContext.of(context);
     }
 
     @Override

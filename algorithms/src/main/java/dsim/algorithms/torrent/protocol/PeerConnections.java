@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.Context;
+import dsim.actor.HostContext;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.KeepAlive;
 import dsim.random.Rng;
@@ -45,7 +46,7 @@ final class PeerConnections {
 
     private final int connectionsMax;
     private final Torrent torrent;
-    private final Context<TorrentMessage, SwarmPeer.Timer> context;
+    private final HostContext<TorrentMessage, SwarmPeer.Timer> context;
     private final Consumer<PeerConnection> onLost;
     private final ListedPeers listed = new ListedPeers();
     private final Map<Address, PeerConnection> connections = new LinkedHashMap<>();
@@ -70,7 +71,7 @@ final class PeerConnections {
             Consumer<PeerConnection> onLost) {
         this.connectionsMax = connectionsMax;
         this.torrent = torrent;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.onLost = onLost;
     }
 

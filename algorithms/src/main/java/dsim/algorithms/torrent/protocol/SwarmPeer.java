@@ -5,6 +5,7 @@ import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.actor.Storage;
 import dsim.algorithms.torrent.protocol.PeerMessage.Bitfield;
 import dsim.algorithms.torrent.protocol.PeerMessage.Cancel;
@@ -74,7 +75,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 
     private final PeerConfig config;
     private final Torrent torrent;
-    private final Context<TorrentMessage, Timer> context;
+    private final HostContext<TorrentMessage, Timer> context;
     private final Choker choker;
     private final Announcer announcer;
     private final boolean keepsLists;
@@ -110,7 +111,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         this.keepsLists = keepsLists;
         this.config = config;
         this.torrent = torrent;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.choker = new Choker(config.slots(), context.random("optimistic unchoke"));
         this.connections = new PeerConnections(config.connections(), torrent, context, this::onLost);
         this.uploads = new UploadQueue(config, torrent, connections, context);

@@ -2,7 +2,7 @@ package dsim.scenarios.cli.help;
 
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.ActionDefinition;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
@@ -49,21 +49,21 @@ public final class HelpIndex {
 
     public HelpIndex(AlgorithmRegistry registry) {
 
-        for (Algorithm<?, ?, ?> algorithm : registry.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : registry.algorithms()) {
             add(Sort.ALGORITHM, algorithm.name(), algorithm.summary(), algorithm.example());
         }
         for (FaultKind fault : FaultKind.values()) {
             add(Sort.FAULT, fault.toString(), fault.doc(), "faults: [" + fault.example() + "]");
         }
         RunMetrics.ALL.forEach(metric -> add(metric, ImmutableList.of()));
-        for (Algorithm<?, ?, ?> algorithm : registry.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : registry.algorithms()) {
             addOwn(algorithm, ImmutableList.of(algorithm.name()));
         }
     }
 
     /** Adds the names of groups with {@code python:} or {@code java:}, which are no algorithms for {@code run:}. */
     HelpIndex withPrograms() {
-        Algorithm<?, ?, ?> python = ProgramAlgorithm.ALGORITHM;
+        AlgorithmDefinition<?, ?, ?> python = ProgramAlgorithm.ALGORITHM;
         ImmutableList<String> of = ImmutableList.of(Language.PYTHON.key(), Language.JAVA.key());
         add(Sort.ALGORITHM, python.name(), python.summary(), python.example());
         add(
@@ -87,7 +87,7 @@ public final class HelpIndex {
         return this;
     }
 
-    private void addOwn(Algorithm<?, ?, ?> algorithm, ImmutableList<String> of) {
+    private void addOwn(AlgorithmDefinition<?, ?, ?> algorithm, ImmutableList<String> of) {
         algorithm.checks().forEach(check -> add(check, of));
         algorithm.metrics().forEach(metric -> add(metric, of));
         ConfigSchema<?> schema = ConfigSchema.of(algorithm.config());

@@ -2,8 +2,8 @@ package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.scenarios.cli.console.Console;
@@ -34,8 +34,8 @@ import java.util.Optional;
  */
 record ListenAddresses<C extends Record>(
         Console console,
-        Algorithm<C, ?, ?> algorithm,
-        LiveMode<C, ?, ?> mode,
+        AlgorithmDefinition<C, ?, ?> algorithm,
+        LiveModeDefinition<C, ?, ?> mode,
         C config,
         ImmutableList<Address> endpoints) {
 
@@ -48,7 +48,7 @@ record ListenAddresses<C extends Record>(
     /**
      * Whether the messages of an algorithm name their sender by its IP address, with which the nodes compare others.
      */
-    static <C extends Record> boolean needsIps(Algorithm<C, ?, ?> algorithm, C config) {
+    static <C extends Record> boolean needsIps(AlgorithmDefinition<C, ?, ?> algorithm, C config) {
         return algorithm.transport(config) instanceof RecordTransport;
     }
 

@@ -2,8 +2,8 @@ package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import dsim.algorithm.Algorithm;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.algorithms.lab.Lab;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.Subcommands;
@@ -22,7 +22,7 @@ public final class LiveCommand {
     public static CommandLine live(Console console, ImmutableList<String> words) {
         return of(
                         console,
-                        LiveMode.Command.LIVE,
+                        LiveModeDefinition.Command.LIVE,
                         words,
                         new Subcommands().with("run", () -> new LiveRunCommand(console)))
                 .group(
@@ -33,7 +33,7 @@ public final class LiveCommand {
     }
 
     public static CommandLine serve(Console console, ImmutableList<String> words) {
-        return of(console, LiveMode.Command.SERVE, words, new Subcommands())
+        return of(console, LiveModeDefinition.Command.SERVE, words, new Subcommands())
                 .group(
                         words,
                         "Runs a server on real sockets, until Ctrl-C or --for.",
@@ -48,7 +48,7 @@ public final class LiveCommand {
                 : List.of();
         ImmutableList<String> behind = words.subList(1, words.size());
         return server.isEmpty()
-                        || of(console, LiveMode.Command.SERVE, behind, new Subcommands())
+                        || of(console, LiveModeDefinition.Command.SERVE, behind, new Subcommands())
                                 .areEnoughFor(behind)
                 ? words
                 : ImmutableList.copyOf(Iterables.concat(server, Iterables.skip(words, 2)));
@@ -61,7 +61,7 @@ public final class LiveCommand {
      * @throws UsageException if two algorithms declare modes of the same name
      */
     private static Subcommands of(
-            Console console, LiveMode.Command command, ImmutableList<String> words, Subcommands commands) {
+            Console console, LiveModeDefinition.Command command, ImmutableList<String> words, Subcommands commands) {
         String word = words.isEmpty() ? "" : words.get(0);
         AlgorithmRegistry registry = console.algorithms();
         registry.names().stream()
@@ -73,8 +73,11 @@ public final class LiveCommand {
     }
 
     private static <C extends Record, M, T> void addModes(
-            Subcommands commands, LiveMode.Command command, Console console, Algorithm<C, M, T> algorithm) {
-        for (LiveMode<C, M, ?> mode : algorithm.liveModes()) {
+            Subcommands commands,
+            LiveModeDefinition.Command command,
+            Console console,
+            AlgorithmDefinition<C, M, T> algorithm) {
+        for (LiveModeDefinition<C, M, ?> mode : algorithm.liveModes()) {
             if (mode.command() == command) {
                 commands.with(mode.word(), words -> AlgorithmCommand.of(console, algorithm, mode));
             }

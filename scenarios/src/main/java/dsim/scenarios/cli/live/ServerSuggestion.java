@@ -2,8 +2,8 @@ package dsim.scenarios.cli.live;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.ParamOption;
@@ -17,7 +17,7 @@ final class ServerSuggestion {
 
     private ServerSuggestion() {}
 
-    private record Server(Algorithm<?, ?, ?> algorithm, LiveMode<?, ?, ?> mode) {
+    private record Server(AlgorithmDefinition<?, ?, ?> algorithm, LiveModeDefinition<?, ?, ?> mode) {
 
         /**
          * Whether the server offers the same choice, such as a transport or a dialect. Numbers and times concern only
@@ -36,12 +36,16 @@ final class ServerSuggestion {
      * @param choices the values that the user has given to the client, by parameter
      */
     static Optional<Command> of(
-            Console console, Algorithm<?, ?, ?> client, String word, Address endpoint, Map<String, String> choices) {
+            Console console,
+            AlgorithmDefinition<?, ?, ?> client,
+            String word,
+            Address endpoint,
+            Map<String, String> choices) {
         return console.algorithms().names().stream()
                 .map(name -> console.algorithms().algorithm(name).orElseThrow())
                 .filter(other -> other.messageTypes().equals(client.messageTypes()))
                 .flatMap(other -> other.liveModes().stream().map(mode -> new Server(other, mode)))
-                .filter(server -> server.mode().command() == LiveMode.Command.SERVE)
+                .filter(server -> server.mode().command() == LiveModeDefinition.Command.SERVE)
                 .min(Comparator.comparing(server -> !server.mode().word().equals(word)))
                 .map(server -> console.call().with(arguments(server, endpoint, choices)));
     }

@@ -2,7 +2,7 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.reports.print.PageProgram;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Changes;
@@ -61,8 +61,9 @@ public final class PlaygroundOption {
         if (scenario.orThrow().hasPrograms()) {
             throw new UsageException("programs cannot run in a browser: remove --live");
         }
-        ImmutableSet<String> algorithms =
-                scenario.orThrow().algorithms().stream().map(Algorithm::name).collect(ImmutableSet.toImmutableSet());
+        ImmutableSet<String> algorithms = scenario.orThrow().algorithms().stream()
+                .map(AlgorithmDefinition::name)
+                .collect(ImmutableSet.toImmutableSet());
         return PlaygroundPage.with(console.algorithms(), algorithms)
                 .orElseThrow(
                         () -> new UsageException("no simulator for browsers has " + String.join(" and ", algorithms)

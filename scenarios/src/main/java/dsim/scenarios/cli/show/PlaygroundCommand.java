@@ -3,7 +3,7 @@ package dsim.scenarios.cli.show;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.document.Document;
 import dsim.reports.print.HtmlPrinter;
 import dsim.scenarios.cli.console.Console;
@@ -59,7 +59,7 @@ public final class PlaygroundCommand implements Callable<Integer> {
                     reader.read(name + ".yaml", console.algorithms().scenarios(), Overrides.none());
             if (page.algorithms()
                     .containsAll(scenario.orThrow().algorithms().stream()
-                            .map(Algorithm::name)
+                            .map(AlgorithmDefinition::name)
                             .toList())) {
                 scenarios.put(name, scenario);
             }
@@ -98,7 +98,7 @@ public final class PlaygroundCommand implements Callable<Integer> {
      */
     private static String family(Scenario scenario) {
         return scenario.algorithms().stream()
-                .map(Algorithm::name)
+                .map(AlgorithmDefinition::name)
                 .filter(scenario.name()::startsWith)
                 .min(Comparator.naturalOrder())
                 .orElse(scenario.name().replaceFirst("-.*", ""));

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.scenarios.compile.nodes.ProgramFormat;
 import dsim.scenarios.compile.value.Route;
 import dsim.scenarios.model.Group;
@@ -55,7 +55,7 @@ final class MessageType extends ValueType<MessageIdentity> {
     }
 
     private static boolean isSent(String type, Address by, Tree tree, Scope scope) {
-        ImmutableSet<Algorithm<?, ?, ?>> algorithms = scope.algorithmsOf(ImmutableList.of(by));
+        ImmutableSet<AlgorithmDefinition<?, ?, ?>> algorithms = scope.algorithmsOf(ImmutableList.of(by));
         if (algorithms.stream().anyMatch(each -> each.hasOpenMessageTypes() || ProgramFormat.isProgram(each))) {
             return true; // the types are known only when the program has run
         }

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Range;
 import dsim.scenarios.compile.nodes.GroupFormat.ResolvedGroup;
@@ -37,9 +37,9 @@ final class GroupCompatibility {
 
     /** Reports conflicts between groups. */
     static void check(ImmutableList<ResolvedGroup> groups, Scope scope) {
-        ImmutableListMultimap<Algorithm<?, ?, ?>, ResolvedGroup> byAlgorithm =
+        ImmutableListMultimap<AlgorithmDefinition<?, ?, ?>, ResolvedGroup> byAlgorithm =
                 Multimaps.index(groups, each -> each.group().algorithm());
-        for (Algorithm<?, ?, ?> algorithm : byAlgorithm.keySet()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : byAlgorithm.keySet()) {
             byAlgorithm.keySet().stream()
                     .takeWhile(earlier -> earlier != algorithm)
                     .flatMap(earlier -> sharedCheck(earlier, algorithm).stream())
@@ -51,7 +51,7 @@ final class GroupCompatibility {
     }
 
     /** The error message if two algorithms define different checks with the same name. */
-    private static Optional<String> sharedCheck(Algorithm<?, ?, ?> one, Algorithm<?, ?, ?> other) {
+    private static Optional<String> sharedCheck(AlgorithmDefinition<?, ?, ?> one, AlgorithmDefinition<?, ?, ?> other) {
         return other.checks().stream()
                 .filter(check -> !NameType.givesWay(one, check.name()) && !NameType.givesWay(other, check.name()))
                 .filter(check -> Scope.find(one.checks(), CheckDefinition::name, check.name())
@@ -62,7 +62,7 @@ final class GroupCompatibility {
                         + "': run them in separate scenarios");
     }
 
-    private void check(Algorithm<?, ?, ?> algorithm) {
+    private void check(AlgorithmDefinition<?, ?, ?> algorithm) {
         for (Parameter<?> shared : ConfigSchema.of(algorithm.config()).shared()) {
             Iterables.skip(groups, 1).forEach(group -> checkEqual(shared, group));
         }

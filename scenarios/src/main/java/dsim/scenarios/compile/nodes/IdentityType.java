@@ -2,7 +2,7 @@ package dsim.scenarios.compile.nodes;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
 import dsim.document.Numbers;
@@ -72,7 +72,7 @@ final class IdentityType extends ValueType<Identity> {
      *
      * @param count as in {@link Group}; empty if the count is invalid
      */
-    IdentityType(Algorithm<?, ?, ?> algorithm, String group, Optional<OptionalInt> count) {
+    IdentityType(AlgorithmDefinition<?, ?, ?> algorithm, String group, Optional<OptionalInt> count) {
         super("ranges such as {" + example(algorithm) + "}, or a list");
         this.algorithm = algorithm.name();
         this.numbers = numbers(algorithm);
@@ -80,14 +80,14 @@ final class IdentityType extends ValueType<Identity> {
         this.count = count;
     }
 
-    private static ImmutableList<IdentityPart> numbers(Algorithm<?, ?, ?> algorithm) {
+    private static ImmutableList<IdentityPart> numbers(AlgorithmDefinition<?, ?, ?> algorithm) {
         return algorithm.identity().stream()
                 .flatMap(type -> Arrays.stream(type.getRecordComponents()))
                 .map(IdentityPart::of)
                 .collect(ImmutableList.toImmutableList());
     }
 
-    private static String example(Algorithm<?, ?, ?> algorithm) {
+    private static String example(AlgorithmDefinition<?, ?, ?> algorithm) {
         return numbers(algorithm).stream()
                 .findFirst()
                 .map(first -> first.name() + ": " + first.text())

@@ -2,7 +2,7 @@ package dsim.scenarios.compile.nodes;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
 import dsim.scenarios.compile.value.DeprecatedWords;
 import dsim.scenarios.program.check.DeathChecks;
@@ -28,7 +28,7 @@ public final class NameType<E> extends ValueType<E> {
     private final AlgorithmRegistry registry;
     private final ImmutableList<E> always;
     private final Function<E, String> nameOf;
-    private final Function<Algorithm<?, ?, ?>, ImmutableList<E>> declared;
+    private final Function<AlgorithmDefinition<?, ?, ?>, ImmutableList<E>> declared;
 
     /**
      * Creates a type.
@@ -40,7 +40,7 @@ public final class NameType<E> extends ValueType<E> {
             AlgorithmRegistry registry,
             ImmutableList<E> always,
             Function<E, String> nameOf,
-            Function<Algorithm<?, ?, ?>, ImmutableList<E>> declared) {
+            Function<AlgorithmDefinition<?, ?, ?>, ImmutableList<E>> declared) {
         super("the name of a " + noun);
         this.noun = noun;
         this.registry = registry;
@@ -76,30 +76,31 @@ public final class NameType<E> extends ValueType<E> {
      * of dead peers cover no actors. A name that programs share with a lab means their check exactly if they have its
      * rule.
      */
-    private static List<Algorithm<?, ?, ?>> byPrecedence(Scope scope, String name) {
+    private static List<AlgorithmDefinition<?, ?, ?>> byPrecedence(Scope scope, String name) {
         Optional<Boolean> hasRule = LabRules.factOf(name).map(scope::isWatched);
         return scope.algorithms().stream()
                 .filter(algorithm -> hasRule.isEmpty() || hasRule.get() == ProgramFormat.isProgram(algorithm))
-                .sorted(Comparator.<Algorithm<?, ?, ?>, Boolean>comparing(algorithm -> givesWay(algorithm, name))
+                .sorted(Comparator.<AlgorithmDefinition<?, ?, ?>, Boolean>comparing(
+                                algorithm -> givesWay(algorithm, name))
                         .thenComparing(
                                 algorithm -> ProgramFormat.isProgram(algorithm) == DeathChecks.NAMES.contains(name)))
                 .toList();
     }
 
     /** Whether this check gives way to another algorithm's check of the same name. */
-    static boolean givesWay(Algorithm<?, ?, ?> algorithm, String name) {
+    static boolean givesWay(AlgorithmDefinition<?, ?, ?> algorithm, String name) {
         return algorithm.checks().stream()
                 .anyMatch(check -> check.name().equals(name) && check.has(CheckDefinition.Trait.GIVES_WAY));
     }
 
-    private ImmutableList<Algorithm<?, ?, ?>> all() {
-        return ImmutableList.<Algorithm<?, ?, ?>>builder()
+    private ImmutableList<AlgorithmDefinition<?, ?, ?>> all() {
+        return ImmutableList.<AlgorithmDefinition<?, ?, ?>>builder()
                 .addAll(registry.algorithms())
                 .add(ProgramAlgorithm.ALGORITHM)
                 .build();
     }
 
-    private ImmutableList<E> named(Collection<Algorithm<?, ?, ?>> algorithms) {
+    private ImmutableList<E> named(Collection<AlgorithmDefinition<?, ?, ?>> algorithms) {
         return Stream.concat(
                         algorithms.stream().flatMap(algorithm -> declared.apply(algorithm).stream()), always.stream())
                 .collect(ImmutableList.toImmutableList());
@@ -115,7 +116,7 @@ public final class NameType<E> extends ValueType<E> {
                         name, known(name, scope).stream().map(nameOf).distinct().toList()));
     }
 
-    private static String foreignOwner(Algorithm<?, ?, ?> algorithm, String name, Scope scope) {
+    private static String foreignOwner(AlgorithmDefinition<?, ?, ?> algorithm, String name, Scope scope) {
         if (ProgramFormat.isProgram(algorithm)) {
             return "It belongs to programs, and no group has 'python' or 'java'.";
         }

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.random.Seed;
 import dsim.scenarios.compile.value.NamedFiles;
 import dsim.scenarios.model.Group;
@@ -178,7 +178,7 @@ public final class ProgramFormat {
         return scope.algorithms().stream().anyMatch(ProgramFormat::isProgram);
     }
 
-    public static boolean isProgram(Algorithm<?, ?, ?> algorithm) {
+    public static boolean isProgram(AlgorithmDefinition<?, ?, ?> algorithm) {
         return algorithm.config() == ProgramSettings.class;
     }
 

@@ -2,7 +2,7 @@ package dsim.scenarios.compile.value;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.yaml.Tree;
 import java.util.Optional;
@@ -62,8 +62,8 @@ public final class DeprecatedWords {
     }
 
     /** Further algorithms whose checks and metrics a scenario of these algorithms may name. */
-    public static ImmutableList<Algorithm<?, ?, ?>> sharingNames(
-            Set<Algorithm<?, ?, ?>> running, AlgorithmRegistry registry) {
+    public static ImmutableList<AlgorithmDefinition<?, ?, ?>> sharingNames(
+            Set<AlgorithmDefinition<?, ?, ?>> running, AlgorithmRegistry registry) {
         return running.stream().anyMatch(algorithm -> BITCOIN.contains(algorithm.name()))
                 ? BITCOIN.stream()
                         .flatMap(name -> registry.algorithm(name).stream())

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.ActionDefinition;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Range;
 import dsim.document.Numbers;
 import dsim.scenarios.compile.nodes.ProgramFormat;
@@ -138,14 +138,14 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
     }
 
     private static Optional<PlannedAction> resolve(Values values, Duration delay, Tree.Mapping mapping, Scope scope) {
-        ImmutableSet<Algorithm<?, ?, ?>> algorithms =
+        ImmutableSet<AlgorithmDefinition<?, ?, ?>> algorithms =
                 scope.algorithmsOf(values.get(NODE).nodes());
         if (algorithms.isEmpty()) {
             return Optional.empty(); // the algorithm is unknown, which has been reported
         } else if (algorithms.size() > 1) {
             return scope.refuse(mapping.valuePlace(NODE.name()), "these nodes run different algorithms");
         }
-        Algorithm<?, ?, ?> algorithm = algorithms.asList().get(0);
+        AlgorithmDefinition<?, ?, ?> algorithm = algorithms.asList().get(0);
         String name = values.get(DO);
         Optional<? extends ActionDefinition<?, ?>> action =
                 Scope.find(algorithm.actions(), ActionDefinition::name, name);

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Iterables;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Quorum;
 import dsim.algorithm.Tolerance;
 import dsim.document.Numbers;
@@ -109,7 +109,7 @@ public final class BrokenAssumptions {
         return Stream.concat(lostQuorum(assumptions.group().algorithm()).stream(), Stream.concat(byNoise, byFaults));
     }
 
-    private <C extends Record> Optional<String> lostQuorum(Algorithm<C, ?, ?> algorithm) {
+    private <C extends Record> Optional<String> lostQuorum(AlgorithmDefinition<C, ?, ?> algorithm) {
         if (faults.isEmpty() || !awaitsProgress()) {
             return Optional.empty();
         }

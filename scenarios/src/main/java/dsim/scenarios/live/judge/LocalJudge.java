@@ -3,7 +3,7 @@ package dsim.scenarios.live.judge;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.election.history.ElectionMessages;
 import dsim.algorithms.raft.Raft;
@@ -70,7 +70,7 @@ final class LocalJudge implements TraceSink {
     }
 
     /** Raft lacks the metric, because the metric marks the algorithms that only elect. */
-    private static Optional<Metric> electionMessagesOf(Algorithm<?, ?, ?> algorithm) {
+    private static Optional<Metric> electionMessagesOf(AlgorithmDefinition<?, ?, ?> algorithm) {
         if (algorithm.config().equals(Raft.Config.class)) {
             return Optional.of(new ElectionMessages(
                     ImmutableMap.of(RaftMessage.RequestVote.class, "RequestVote", RaftMessage.Vote.class, "Vote"),

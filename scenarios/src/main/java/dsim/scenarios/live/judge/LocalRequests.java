@@ -2,7 +2,7 @@ package dsim.scenarios.live.judge;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.check.Requests;
 import dsim.document.Answer;
 import dsim.document.Section;
@@ -24,7 +24,7 @@ final class LocalRequests implements TraceSink {
     private final Set<Address> tracked = new HashSet<>();
 
     LocalRequests(Scenario scenario) {
-        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : scenario.algorithms()) {
             ImmutableList<Address> nodes = scenario.deployment(algorithm).nodes();
             algorithm.requestTracker().ifPresent(tracker -> {
                 requests.track(nodes, tracker);

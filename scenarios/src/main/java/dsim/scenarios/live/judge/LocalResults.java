@@ -1,7 +1,7 @@
 package dsim.scenarios.live.judge;
 
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.local.NodeResult;
 import dsim.document.Answer;
 import dsim.scenarios.model.Scenario;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /** Follows the nodes of this process, and tells the result of each node. */
 final class LocalResults implements TraceSink {
 
-    private final Map<Address, Algorithm<?, ?, ?>> algorithms = new LinkedHashMap<>();
+    private final Map<Address, AlgorithmDefinition<?, ?, ?>> algorithms = new LinkedHashMap<>();
     private final Scenario scenario;
     private final NodeTable nodes;
 
@@ -34,7 +34,7 @@ final class LocalResults implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        Algorithm<?, ?, ?> algorithm = algorithms.get(event.node());
+        AlgorithmDefinition<?, ?, ?> algorithm = algorithms.get(event.node());
         if (algorithm == null) {
             return;
         }
@@ -46,7 +46,7 @@ final class LocalResults implements TraceSink {
         results.getOrDefault(event.node(), List.of()).forEach(result -> result.on(event));
     }
 
-    private List<NodeResult> newResults(Algorithm<?, ?, ?> algorithm) {
+    private List<NodeResult> newResults(AlgorithmDefinition<?, ?, ?> algorithm) {
         List<NodeResult> declared = algorithm.localResults(nodes.identitiesOf(algorithm));
         return declared.isEmpty() ? List.of(new RoleResult(algorithm, scenario)) : declared;
     }

@@ -1,6 +1,6 @@
 package dsim.scenarios.live.judge;
 
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithm.local.NodeResult;
 import dsim.check.RoleTracker;
@@ -18,7 +18,7 @@ final class RoleResult implements NodeResult {
     private final SharedAggregates aggregates;
     private final Map<String, RoleTracker> trackersByRole = new LinkedHashMap<>();
 
-    RoleResult(Algorithm<?, ?, ?> algorithm, Scenario scenario) {
+    RoleResult(AlgorithmDefinition<?, ?, ?> algorithm, Scenario scenario) {
         this.aggregates = new SharedAggregates(config -> config.equals(algorithm.config())
                 ? scenario.deployment(algorithm).groups()
                 : List.of());

@@ -3,7 +3,7 @@ package dsim.scenarios.live.plan;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.check.Trigger;
 import dsim.codec.Transport;
 import dsim.codec.WebSocket;
@@ -150,7 +150,7 @@ public record LivePlan(
                 .filter(group -> group.algorithm().isServer()
                         || (hasSeveralAlgorithms && group.algorithm().isListening())
                         || group.algorithm().liveModes().stream()
-                                .anyMatch(mode -> mode.command() == LiveMode.Command.SERVE))
+                                .anyMatch(mode -> mode.command() == LiveModeDefinition.Command.SERVE))
                 .flatMap(group -> group.addresses().stream())
                 .map(Address::host);
         return Stream.concat(servers, parameterValues()).anyMatch(this::runs);

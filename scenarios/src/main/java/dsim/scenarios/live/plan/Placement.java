@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * @param origins where the user has written the address of each node, for error messages; empty in a replay
  * @param actorsKnow whether the actors are told that other processes run some nodes; never so in recordings up to
  *     release 0.13.0
- * @param processBase see {@link dsim.actor.Context#processBase}
+ * @param processBase see {@link dsim.actor.HostContext#processBase}
  */
 public record Placement(
         ImmutableSet<String> local, ImmutableMap<String, String> origins, boolean actorsKnow, long processBase) {

@@ -1,7 +1,7 @@
 package dsim.scenarios.live.report;
 
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.RoleTracker;
 import dsim.scenarios.live.plan.LivePlan;
@@ -37,7 +37,7 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
         scenario.groups().forEach(group -> unheard.addAll(group.addresses()));
         unheard.removeIf(placement::runs);
         NodeTable nodes = NodeTable.of(scenario);
-        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : scenario.algorithms()) {
             algorithm.roles().forEach(role -> roles.put(aggregates.of(role.tracker()), role.name()));
             nodes.identitiesOf(algorithm).forEach((node, identity) -> remote.putIfAbsent(identity.toString(), node));
         }

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
 import dsim.algorithms.election.protocol.Probing;
@@ -36,7 +36,7 @@ record Electors(ImmutableList<Group> groups) {
                 : roleOf(group.algorithm()).isPresent();
     }
 
-    private static Optional<RoleDefinition> roleOf(Algorithm<?, ?, ?> algorithm) {
+    private static Optional<RoleDefinition> roleOf(AlgorithmDefinition<?, ?, ?> algorithm) {
         return algorithm.roles().stream()
                 .filter(role -> role.name().equals(ROLE))
                 .findFirst();
@@ -83,7 +83,7 @@ record Electors(ImmutableList<Group> groups) {
      * The algorithm that judges the election. The role and the check of programs also cover the actors that elect with
      * them.
      */
-    Algorithm<?, ?, ?> algorithm() {
+    AlgorithmDefinition<?, ?, ?> algorithm() {
         return hasPrograms() ? ProgramAlgorithm.ALGORITHM : largest().algorithm();
     }
 
@@ -101,7 +101,7 @@ record Electors(ImmutableList<Group> groups) {
         return agreementOf(algorithm());
     }
 
-    private static <C extends Record> Optional<Check<?>> agreementOf(Algorithm<C, ?, ?> algorithm) {
+    private static <C extends Record> Optional<Check<?>> agreementOf(AlgorithmDefinition<C, ?, ?> algorithm) {
         return algorithm.checks().stream()
                 .filter(check -> check.name().equals(CHECK))
                 .findFirst()

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.check.ClientRequest;
 import dsim.check.Requests;
@@ -142,7 +142,7 @@ final class RunAnswer {
     /** Users cannot give their sentences an {@link Emphasis}, so a short answer keeps all of these sentences. */
     private boolean hasUsersAlgorithm() {
         return result.scenario().algorithms().stream()
-                .map(Algorithm::config)
+                .map(AlgorithmDefinition::config)
                 .anyMatch(config -> !config.getName().startsWith("dsim.algorithms.")
                         && !ProgramConfig.class.isAssignableFrom(config));
     }

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.math.LongMath;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Range;
 import dsim.network.LinkSelector;
 import dsim.network.Network;
@@ -53,7 +53,7 @@ public final class NodeTable {
         }
         this.groups = indexed.buildOrThrow();
         ImmutableMap.Builder<Address, Object> all = ImmutableMap.builder();
-        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : scenario.algorithms()) {
             algorithm
                     .identity()
                     .ifPresent(type -> identify(ConfigSchema.of(type), scenario.groupsThatRun(algorithm), all));
@@ -141,7 +141,7 @@ public final class NodeTable {
     }
 
     /** The identities of all nodes of an algorithm, including identities by position. */
-    public ImmutableMap<Address, Object> identitiesOf(Algorithm<?, ?, ?> algorithm) {
+    public ImmutableMap<Address, Object> identitiesOf(AlgorithmDefinition<?, ?, ?> algorithm) {
         ImmutableMap.Builder<Address, Object> all = ImmutableMap.builder();
         algorithm.identity().map(ConfigSchema::of).ifPresent(schema -> {
             long position = 1;

@@ -3,7 +3,7 @@ package dsim.scenarios.run.trail;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.check.Property;
 import dsim.check.Verdict;
 import dsim.document.Numbers;
@@ -62,7 +62,7 @@ final class StepText {
     /**
      * Lets an algorithm describe its own observations. Its narrator may keep state, so it reads the other events too.
      */
-    private void narrate(Algorithm<?, ?, ?> algorithm, List<Step> recorded) {
+    private void narrate(AlgorithmDefinition<?, ?, ?> algorithm, List<Step> recorded) {
         Set<Address> nodes = run.scenario().groupsThatRun(algorithm).stream()
                 .flatMap(group -> group.addresses().stream())
                 .collect(ImmutableSet.toImmutableSet());

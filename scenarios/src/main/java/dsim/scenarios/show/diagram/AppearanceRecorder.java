@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Sketch;
 import dsim.algorithms.lab.Terms;
@@ -113,7 +113,7 @@ final class AppearanceRecorder {
         }
         scenario.groups().forEach(group -> group.addresses().forEach(node -> ownNodes.add(node.host())));
         Scenario drawn = scenario.withDrawnFaults();
-        for (Algorithm<?, ?, ?> algorithm : drawn.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : drawn.algorithms()) {
             add(algorithm, drawn);
         }
     }
@@ -128,7 +128,7 @@ final class AppearanceRecorder {
         sources.clear();
     }
 
-    private <C extends Record> void add(Algorithm<C, ?, ?> algorithm, Scenario scenario) {
+    private <C extends Record> void add(AlgorithmDefinition<C, ?, ?> algorithm, Scenario scenario) {
         sources.add(algorithm.appearances(scenario.deployment(algorithm)));
     }
 

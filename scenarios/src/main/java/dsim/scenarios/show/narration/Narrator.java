@@ -2,7 +2,7 @@ package dsim.scenarios.show.narration;
 
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.advice.NamingNarrator;
 import dsim.algorithms.lab.Terms;
 import dsim.fault.FaultKind;
@@ -27,7 +27,7 @@ import java.util.function.Function;
  */
 public final class Narrator {
 
-    private record Voice(Algorithm<?, ?, ?> algorithm, Function<TraceEvent, Optional<String>> sentence) {}
+    private record Voice(AlgorithmDefinition<?, ?, ?> algorithm, Function<TraceEvent, Optional<String>> sentence) {}
 
     private final Map<Address, Voice> voices = new HashMap<>();
     private final Set<Address> crashed = new HashSet<>();
@@ -43,7 +43,7 @@ public final class Narrator {
         this.words = new FaultText(scenario);
         this.terms = Labs.termsOf(scenario);
         scenario.withDrawnFaults().faults().entries().forEach(fault -> faults.put(fault.text(), fault));
-        for (Algorithm<?, ?, ?> algorithm : scenario.algorithms()) {
+        for (AlgorithmDefinition<?, ?, ?> algorithm : scenario.algorithms()) {
             Voice voice = new Voice(algorithm, algorithm.hasNarrator() ? algorithm.narrator() : Narrator::emitted);
             if (voice.sentence() instanceof NamingNarrator naming) {
                 naming.learnIdentities(NodeTable.of(scenario).identitiesOf(algorithm));

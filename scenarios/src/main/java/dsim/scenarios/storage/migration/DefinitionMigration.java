@@ -1,7 +1,7 @@
 package dsim.scenarios.storage.migration;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Corrects;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.schema.ConfigSchema;
@@ -85,7 +85,7 @@ public final class DefinitionMigration {
     /**
      * Sets a group's {@linkplain Corrects switches} to false, if their corrections are later than the stored revision.
      */
-    private void switchOff(Tree.Mapping group, Algorithm<?, ?, ?> algorithm, int storedRevision) {
+    private void switchOff(Tree.Mapping group, AlgorithmDefinition<?, ?, ?> algorithm, int storedRevision) {
         ConfigSchema.of(algorithm.config()).switches().forEach((key, revision) -> {
             if (storedRevision < revision) {
                 add(group, "params: {}");

@@ -3,7 +3,7 @@ package dsim.scenarios.cli.help;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import dsim.algorithm.Algorithm;
+import dsim.algorithm.AlgorithmDefinition;
 import dsim.scenarios.cli.help.HelpIndex.Sort;
 import dsim.scenarios.cli.help.HelpIndex.Word;
 import dsim.scenarios.compile.ScenarioReader;
@@ -45,7 +45,7 @@ class HelpIndexTest {
 
     /** The groups in the example of an algorithm but its last one: its nodes may need them, unless a parameter names them. */
     private static String others(String name) {
-        Algorithm<?, ?, ?> algorithm = REGISTRY.algorithm(name).orElseThrow();
+        AlgorithmDefinition<?, ?, ?> algorithm = REGISTRY.algorithm(name).orElseThrow();
         return algorithm.isServer() || NAMED_GROUP.matcher(algorithm.example()).find()
                 ? ""
                 : GROUP.matcher(algorithm.example())

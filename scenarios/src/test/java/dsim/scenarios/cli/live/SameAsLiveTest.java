@@ -6,8 +6,8 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.algorithm.Algorithm;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.option.ModeOptions;
 import dsim.scenarios.compile.Overrides;
@@ -86,7 +86,7 @@ class SameAsLiveTest {
                 groups.get(2).program().transport().getClass());
     }
 
-    private <C extends Record> ModeScenario scenarioOf(Algorithm<C, ?, ?> algorithm, String command) {
+    private <C extends Record> ModeScenario scenarioOf(AlgorithmDefinition<C, ?, ?> algorithm, String command) {
         return scenarioOf(
                 algorithm,
                 algorithm.liveModes().stream()
@@ -96,7 +96,7 @@ class SameAsLiveTest {
     }
 
     private <C extends Record, O extends Record> ModeScenario scenarioOf(
-            Algorithm<C, ?, ?> algorithm, LiveMode<C, ?, O> mode) {
+            AlgorithmDefinition<C, ?, ?> algorithm, LiveModeDefinition<C, ?, O> mode) {
         Console console = Shell.in(directory).console();
         O options = ModeOptions.record(
                 mode.options(),

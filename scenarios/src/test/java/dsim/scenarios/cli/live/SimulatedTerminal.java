@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.actor.ByteString;
 import dsim.actor.DisconnectReason;
-import dsim.algorithm.LiveMode;
+import dsim.algorithm.LiveModeDefinition;
 import dsim.algorithm.LiveObserver;
 import dsim.algorithm.LiveRequest;
 import dsim.algorithm.advice.AdvisingObserver;
@@ -66,7 +66,8 @@ final class SimulatedTerminal implements TraceSink {
         return observer(program.config(), program.algorithm().liveModes().get(0));
     }
 
-    private static <C extends Record, O extends Record> LiveObserver observer(C config, LiveMode<C, ?, O> mode) {
+    private static <C extends Record, O extends Record> LiveObserver observer(
+            C config, LiveModeDefinition<C, ?, O> mode) {
         // The options of some commands need the address of the GCD, though only for their error messages.
         Tree gcd = new Tree.Leaf(SourceRange.beginningOf(Source.commandLine("gcd")), "127.0.0.1:23600", true);
         return mode.observer(

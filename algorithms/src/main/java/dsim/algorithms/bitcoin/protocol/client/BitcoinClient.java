@@ -6,6 +6,7 @@ import dsim.actor.ActorFactory;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage;
 import dsim.algorithms.bitcoin.protocol.client.ClientObservation.Fetched;
@@ -40,7 +41,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.
 
     private final ClientConfig config;
     private final Function<Block, ImmutableList<Variant>> submissions;
-    private final Context<BitcoinMessage, Timer> context;
+    private final HostContext<BitcoinMessage, Timer> context;
 
     /** Calls several peers side by side; empty if the client waits for each peer in turn. */
     private final Optional<Dialer> dialer;
@@ -57,7 +58,7 @@ public final class BitcoinClient implements Actor<BitcoinMessage, BitcoinClient.
             Context<BitcoinMessage, Timer> context) {
         this.config = config;
         this.submissions = submissions;
-        this.context = context;
+        this.context = HostContext.of(context);
         this.dialer = config.sideBySide() && config.peers().size() > 1
                 ? Optional.of(new Dialer(
                         context, config.peers(), peer -> peer.ifPresentOrElse(this::fetchFrom, this::giveUp)))

@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import dsim.actor.Address;
 import dsim.actor.Context;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,7 +37,7 @@ final class Dialer {
     private static final Duration HEAD_START_MIN = Duration.ofMillis(10);
     private static final Duration CALL_ALL_WITHIN = Duration.ofSeconds(10);
 
-    private final Context<BitcoinMessage, BitcoinClient.Timer> context;
+    private final HostContext<BitcoinMessage, BitcoinClient.Timer> context;
     private final Consumer<Optional<Address>> onResult;
     private final Duration headStart;
     private final Deque<Address> untried;
@@ -52,7 +53,7 @@ final class Dialer {
             Context<BitcoinMessage, BitcoinClient.Timer> context,
             List<Address> peers,
             Consumer<Optional<Address>> onResult) {
-        this.context = context;
+        this.context = HostContext.of(context);
         this.onResult = onResult;
         this.untried = new ArrayDeque<>(new LinkedHashSet<>(peers));
         Duration share = Duration.ofNanos(CALL_ALL_WITHIN.toNanos() / untried.size());

@@ -6,6 +6,7 @@ import dsim.actor.ByteString;
 import dsim.actor.Context;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
+import dsim.actor.HostContext;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.InvalidFrame;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Ping;
@@ -36,7 +37,7 @@ final class PeerConnection {
     private static final ImmutableSet<String> NEEDED =
             ImmutableSet.of("version", "verack", "headers", "inv", "block", "notfound");
 
-    private final Context<BitcoinMessage, BitcoinClient.Timer> context;
+    private final HostContext<BitcoinMessage, BitcoinClient.Timer> context;
     private final Duration answerWithin;
     private final Address peer;
     private final long nonce;
@@ -50,7 +51,7 @@ final class PeerConnection {
     private boolean isClosed;
 
     PeerConnection(Context<BitcoinMessage, BitcoinClient.Timer> context, Duration answerWithin, Address peer) {
-        this.context = context;
+        this.context = HostContext.of(context);
         this.answerWithin = answerWithin;
         this.peer = peer;
         this.nonce = context.random("nonce").nextLong();
