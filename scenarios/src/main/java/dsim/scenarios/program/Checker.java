@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
  * @param cells texts that the scenario gives it
  */
 public record Checker<C>(String folder, String file, ImmutableMap<String, String> cells)
-        implements BiFunction<Deployment<C>, SharedAggregates, Condition>, Gap.Reader {
+        implements BiFunction<Deployment<C>, SharedAggregates, Condition>, CheckKind {
 
     public static final String DOC =
             "the function check(run) of a Python file returns; the path is relative to the scenario file";
@@ -84,8 +84,17 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
             return Optional.empty();
         }
         return claim.judgedCheck()
-                .flatMap(check ->
-                        check.factory() instanceof Checker<?> checker ? Optional.of(checker) : Optional.empty());
+                .flatMap(check -> CheckKind.of(check).checker());
+    }
+
+    @Override
+    public Optional<Checker<?>> checker() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public boolean awaitsOutput() {
+        return true;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dsim.scenarios.compile.expect;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -136,11 +137,7 @@ public final class ProgramChecks {
 
     /** Returns a check that counts only the lines after an event; empty if the check is not about lines. */
     static Optional<Check<?>> since(Trigger event, Check<?> check) {
-        Object condition = check.factory();
-        return condition instanceof Prints prints
-                ? Optional.of(new Check<>(
-                        ProgramAlgorithm.ALGORITHM, prints.since(event).definition()))
-                : Optional.empty();
+        return CheckKind.of(check).forLinesSince(event).map(since -> new Check<>(ProgramAlgorithm.ALGORITHM, since));
     }
 
     /** The expectations of a scenario with these groups. */

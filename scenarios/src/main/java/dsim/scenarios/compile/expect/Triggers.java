@@ -1,5 +1,6 @@
 package dsim.scenarios.compile.expect;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.check.Trigger;
@@ -21,7 +22,7 @@ public final class Triggers {
         if (!(spec instanceof ExpectationSpec.Eventually claim)) {
             return false;
         }
-        return claim.check().factory() instanceof Prints
+        return CheckKind.of(claim.check()).readsLines()
                 && faults.entries().stream()
                         .anyMatch(entry -> !entry.isRandom()
                                 && mayCause(entry, claim.after().word()));

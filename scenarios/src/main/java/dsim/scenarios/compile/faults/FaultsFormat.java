@@ -1,5 +1,6 @@
 package dsim.scenarios.compile.faults;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -223,7 +224,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
                     mapping.keyPlace(when.name()),
                     "a power loss cannot wait for a condition, because dsim must know its time beforehand: write 'at',"
                             + " or let 'chaos' draw the time");
-        } else if (condition.isPresent() && condition.get().definition().condition() instanceof Checker) {
+        } else if (condition.flatMap(check -> CheckKind.of(check).checker()).isPresent()) {
             return scope.refuse(
                     mapping.valuePlace(when.name()),
                     "a checker runs after the run, so it cannot start a fault: write a condition such as {prints: voted}");

@@ -1,5 +1,6 @@
 package dsim.scenarios.hunt.shrink;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
@@ -85,12 +86,7 @@ final class Cause {
     private static boolean waits(ScenarioShrinker.Failing failing) {
         return failing.failure().claimIn(failing.result()).stream()
                 .anyMatch(claim -> claim instanceof ExpectationSpec.Sometimes
-                        || (claim.isGoal() && waits(claim.judgedCheck().orElseThrow())));
-    }
-
-    private static boolean waits(Check<?> check) {
-        Object condition = check.factory();
-        return condition instanceof Checker || (condition instanceof Prints prints && prints.who() != Prints.Who.NONE);
+                        || (claim.isGoal() && CheckKind.of(claim.judgedCheck().orElseThrow()).awaitsOutput()));
     }
 
     private static List<String> faults(ScenarioDraft draft) {

@@ -1,5 +1,6 @@
 package dsim.scenarios.hunt.shrink;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
@@ -55,9 +56,8 @@ final class Survivors {
     }
 
     private static boolean judges(Check<?> check, Group group) {
-        Object condition = check.factory();
         if (group.program().config() instanceof ProgramSettings program) {
-            return !(condition instanceof FactCheck facts) || program.has(facts.fact());
+            return CheckKind.of(check).neededFact().map(program::has).orElse(true);
         }
         return group.algorithm().name().equals(check.algorithm().name());
     }

@@ -1,5 +1,7 @@
 package dsim.scenarios.program.check;
 
+import java.util.Optional;
+import dsim.scenarios.program.CheckKind;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
@@ -11,17 +13,19 @@ import java.util.function.BiFunction;
 /** A check of programs, with the kind of fact that it reads. */
 public record FactCheck(
         WatchRule.Key fact, BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition> condition)
-        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, Gap.Reader {
+        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, CheckKind {
 
     @Override
     public Condition apply(Deployment<ProgramSettings> run, SharedAggregates shared) {
         return condition.apply(run, shared);
     }
 
-    /**
-     * Whether a correct program can fail just because no rule matches the line in which it gives up a lock or a peer,
-     * or changes its leader.
-     */
+    @Override
+    public Optional<WatchRule.Key> neededFact() {
+        return Optional.of(fact);
+    }
+
+    @Override
     public boolean needsAllFacts() {
         return fact == WatchRule.Key.LEADER || fact == WatchRule.Key.ACQUIRE || fact == WatchRule.Key.UNLINK;
     }

@@ -1,5 +1,6 @@
 package dsim.scenarios.program.watch;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  *     deadline
  */
 public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes, int times, Trigger since)
-        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, Gap.Reader {
+        implements BiFunction<Deployment<ProgramSettings>, SharedAggregates, Condition>, CheckKind {
 
     public static final String DOC =
             "a program has printed a matching line; 'each' demands it of a whole group, 'times' "
@@ -64,9 +65,19 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
                 this);
     }
 
-    /** This check for the lines after an event. */
-    public Prints since(Trigger event) {
-        return new Prints(pattern, who, nodes, times, event);
+    @Override
+    public boolean readsLines() {
+        return true;
+    }
+
+    @Override
+    public Optional<CheckDefinition<ProgramSettings>> forLinesSince(Trigger event) {
+        return Optional.of(new Prints(pattern, who, nodes, times, event).definition());
+    }
+
+    @Override
+    public boolean awaitsOutput() {
+        return who != Who.NONE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dsim.scenarios.run.judge;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
 import dsim.scenarios.model.Check;
@@ -57,16 +58,12 @@ public record GapsInEvidence(ImmutableList<Gap> gaps) {
 
     private static Gap.Reader reader(ExpectationSpec claim) {
         if (claim.judgedCheck().isPresent()) {
-            return reader(claim.judgedCheck().get());
+            return CheckKind.of(claim.judgedCheck().get());
         } else if (claim.limitedMetric().isPresent()) {
             return gap -> ProgramOverlay.METRICS.contains(claim.limitedMetric().get())
                     && lacks(gap, WatchRule.Key.LINK, WatchRule.Key.UNLINK);
         }
         return gap -> lacks(gap, WatchRule.Key.BEGIN, WatchRule.Key.END, WatchRule.Key.FAIL);
-    }
-
-    private static Gap.Reader reader(Check<?> check) {
-        return check.factory() instanceof Gap.Reader reader ? reader : gap -> false;
     }
 
     private static boolean lacks(Gap gap, WatchRule.Key... facts) {

@@ -1,5 +1,7 @@
 package dsim.scenarios.run.judge;
 
+import dsim.scenarios.program.WatchRule;
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultimap;
@@ -46,23 +48,22 @@ final class Participants implements TraceSink {
         List<Address> all = scenario.groups().stream()
                 .flatMap(group -> group.addresses().stream())
                 .toList();
-        Object condition = check.factory();
-        List<Address> named =
-                condition instanceof Prints prints && !prints.nodes().isEmpty()
-                        ? prints.nodes()
-                        : scenario.groups().stream()
-                                .filter(group -> isJudged(group, check))
-                                .flatMap(group -> group.addresses().stream())
-                                .toList();
+        List<Address> named = CheckKind.of(check).nodes();
+        if (named.isEmpty()) {
+            named = scenario.groups().stream()
+                    .filter(group -> isJudged(group, check))
+                    .flatMap(group -> group.addresses().stream())
+                    .toList();
+        }
         this.judged = ImmutableSet.copyOf(Lists.transform(named.isEmpty() ? all : named, Address::host));
         this.needsMessages = judged.size() < all.size()
                 && scenario.faults().entries().stream().anyMatch(fault -> !fault.isRandom());
     }
 
     private static boolean isJudged(Group group, Check<?> check) {
-        Object condition = check.factory();
-        if (condition instanceof FactCheck facts && group.program().config() instanceof ProgramSettings program) {
-            return program.has(facts.fact());
+        Optional<WatchRule.Key> fact = CheckKind.of(check).neededFact();
+        if (fact.isPresent() && group.program().config() instanceof ProgramSettings program) {
+            return program.has(fact.get());
         }
         return group.algorithm().equals(check.algorithm())
                 || group.algorithm().checks().stream()

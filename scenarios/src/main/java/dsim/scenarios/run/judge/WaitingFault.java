@@ -1,5 +1,6 @@
 package dsim.scenarios.run.judge;
 
+import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.check.Condition;
@@ -27,12 +28,11 @@ record WaitingFault(int position, long lastingNanos, Condition condition, long f
         for (int i = 0; i < schedule.entries().size(); i++) {
             FaultSchedule.Entry fault = schedule.entries().get(i);
             if (fault.when().isPresent() && fault.when().get() instanceof Check<?> check) {
-                Object definition = check.factory();
                 waiting.add(new WaitingFault(
                         i,
                         fault.lasting().orElse(Duration.ZERO).toNanos(),
                         conditions.apply(check),
-                        definition instanceof Prints ? fault.at().toNanos() : 0));
+                        CheckKind.of(check).readsLines() ? fault.at().toNanos() : 0));
             }
         }
         return waiting.build();
