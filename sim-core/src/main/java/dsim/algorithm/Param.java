@@ -81,9 +81,6 @@ public @interface Param {
     /** Live: whether the command line names a file that holds the value. */
     boolean file() default false;
 
-    /** Whether help and lists leave the parameter out. It is read like any other. */
-    boolean hidden() default false;
-
     /** The unit in which scenarios and options give the number. */
     enum Unit {
         /** A plain number. */

@@ -1,5 +1,6 @@
 package dsim.scenarios.schema;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -51,7 +52,7 @@ public final class ConfigSchema<C extends Record> {
         Object valueIn(Values values);
 
         /** A parameter. */
-        record Single(Parameter<?> parameter, Param declaration, Class<?> type, Type generic) implements Part {
+        record Single(Parameter<?> parameter, Param declaration, Class<?> type, Type generic, boolean isSetByDsim) implements Part {
             @Override
             public Object valueIn(Values values) {
                 return converted(values.get(parameter), type);
@@ -177,7 +178,7 @@ public final class ConfigSchema<C extends Record> {
         Param declaration = component.getAnnotation(Param.class);
         if (declaration != null) {
             return new Part.Single(
-                    parameter(component, declaration), declaration, component.getType(), component.getGenericType());
+                    parameter(component, declaration), declaration, component.getType(), component.getGenericType(), component.getAnnotation(SetByDsim.class) != null);
         } else if (component.getAnnotation(Corrects.class) != null) {
             return new Part.Switch(switchKey(Parameter.nameOf(component)));
         } else if (isNested(component)) {
@@ -226,18 +227,18 @@ public final class ConfigSchema<C extends Record> {
                 .toList());
     }
 
-    /** The parameters that help and lists show. */
-    public ImmutableList<Parameter<?>> listed() {
-        ImmutableList.Builder<Parameter<?>> listed = ImmutableList.builder();
+    /** The parameters that are not {@linkplain SetByDsim set by dsim}. */
+    public ImmutableList<Parameter<?>> setByUsers() {
+        ImmutableList.Builder<Parameter<?>> setByUsers = ImmutableList.builder();
         for (Part part : parts) {
             if (part instanceof Part.Nested nested) {
-                listed.addAll(nested.record().listed());
+                setByUsers.addAll(nested.record().setByUsers());
             } else if (part instanceof Part.Single single
-                    && !single.declaration().hidden()) {
-                listed.add(single.parameter());
+                    && !single.isSetByDsim()) {
+                setByUsers.add(single.parameter());
             }
         }
-        return listed.build();
+        return setByUsers.build();
     }
 
     /** The minimum and maximum of a parameter, such as {@code at least 1ms}; empty if it has none. */

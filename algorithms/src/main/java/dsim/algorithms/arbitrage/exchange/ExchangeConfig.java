@@ -1,5 +1,6 @@
 package dsim.algorithms.arbitrage.exchange;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
@@ -24,7 +25,7 @@ public record ExchangeConfig(
         @Param(value = "exchange whose protocol and fee apply", absent = "none")
         Optional<Exchange> exchange,
 
-        @Param(value = "WebSocket of a real exchange", absent = "none", hidden = true)
+        @Param(value = "WebSocket of a real exchange", absent = "none") @SetByDsim
         Optional<WebSocket> url,
 
         @Param(

@@ -1,5 +1,6 @@
 package dsim.algorithms.arbitrage.protocol;
 
+import dsim.algorithm.SetByDsim;
 import dsim.actor.Address;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
@@ -50,7 +51,7 @@ public record ArbitrageConfig(
         @Param(value = "doubles silence-after after each silence, up to 'renew'", byDefault = "false")
         boolean backOff,
 
-        @Param(value = "searches on if rounded prices can explain all gains found", byDefault = "true", hidden = true)
+        @Param(value = "searches on if rounded prices can explain all gains found", byDefault = "true") @SetByDsim
         @Corrects(revision = 4)
         boolean beyondRounding) {
 

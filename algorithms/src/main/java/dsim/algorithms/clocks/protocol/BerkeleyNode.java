@@ -1,5 +1,6 @@
 package dsim.algorithms.clocks.protocol;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -72,8 +73,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
 
             @Param(
                     value = "who has chosen the clock's setting; --clock records it",
-                    byDefault = "scenario",
-                    hidden = true)
+                    byDefault = "scenario") @SetByDsim
             ClockOrigin clockFrom) {
 
         public Config {

@@ -1,5 +1,6 @@
 package dsim.algorithms.clocks.protocol;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -58,8 +59,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
 
             @Param(
                     value = "whether a report that crosses its correction is discarded",
-                    byDefault = "true",
-                    hidden = true)
+                    byDefault = "true") @SetByDsim
             @Corrects(revision = 2)
             boolean countOnce,
 

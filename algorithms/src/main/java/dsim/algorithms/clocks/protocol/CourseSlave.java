@@ -1,5 +1,6 @@
 package dsim.algorithms.clocks.protocol;
 
+import dsim.algorithm.SetByDsim;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
@@ -53,7 +54,7 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
 
             CourseFormat format,
 
-            @Param(value = "whether the clock is first read after TCP's handshake", byDefault = "true", hidden = true)
+            @Param(value = "whether the clock is first read after TCP's handshake", byDefault = "true") @SetByDsim
             @Corrects(revision = 2)
             boolean connectFirst,
 
@@ -61,8 +62,7 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
 
             @Param(
                     value = "who has chosen the clock's setting; --clock records it",
-                    byDefault = "scenario",
-                    hidden = true)
+                    byDefault = "scenario") @SetByDsim
             ClockOrigin clockFrom) {}
 
     private final Config config;

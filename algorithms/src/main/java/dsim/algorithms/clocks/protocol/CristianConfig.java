@@ -1,5 +1,6 @@
 package dsim.algorithms.clocks.protocol;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Corrects;
@@ -40,21 +41,20 @@ public record CristianConfig(
         @Param(value = "a known bug, as an exercise", byDefault = "none")
         Bug bug,
 
-        @Param(value = "whether the round trip begins after TCP's handshake", byDefault = "true", hidden = true)
+        @Param(value = "whether the round trip begins after TCP's handshake", byDefault = "true") @SetByDsim
         @Corrects(revision = 5)
         boolean connectFirst,
 
-        @Param(value = "the addresses of an NTP server's name, which are tried in turn", absent = "none", hidden = true)
+        @Param(value = "the addresses of an NTP server's name, which are tried in turn", absent = "none") @SetByDsim
         Optional<ImmutableList<Address>> pool,
 
         @Param(
                 value = "if a member of a pool refuses, the other members are still asked",
-                byDefault = "true",
-                hidden = true)
+                byDefault = "true") @SetByDsim
         @Corrects(revision = 6)
         boolean keepPool,
 
-        @Param(value = "who has chosen the clock's setting; --clock records it", byDefault = "scenario", hidden = true)
+        @Param(value = "who has chosen the clock's setting; --clock records it", byDefault = "scenario") @SetByDsim
         ClockOrigin clockFrom) {
 
     public CristianConfig {

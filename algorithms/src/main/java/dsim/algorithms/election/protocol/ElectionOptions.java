@@ -1,5 +1,6 @@
 package dsim.algorithms.election.protocol;
 
+import dsim.algorithm.SetByDsim;
 import dsim.algorithm.Param;
 import dsim.codec.Transport;
 import java.time.Duration;
@@ -26,8 +27,7 @@ public record ElectionOptions(
                 value = "pause between two starts after which nodes are late",
                 byDefault = "1s",
                 min = "1ns",
-                absent = "never",
-                hidden = true)
+                absent = "never") @SetByDsim
         Optional<Duration> lateAfter) {
 
     /** Whether a node that starts without a leader holds an election. A restarted node is late too. */

@@ -7,24 +7,24 @@ import java.util.Optional;
  * Single verbs and shapes that replace the defaults of a {@link Dialect}. A shape given here is used with every peer.
  */
 public record DialectOverrides(
-        @Param(value = "verb of a request to the GCD", hidden = true)
+        @Param("verb of a request to the GCD")
         Optional<Verb> joinVerb,
 
-        @Param(value = "verb of a greeting", hidden = true) Optional<Verb> helloVerb,
-        @Param(value = "verb of an election", hidden = true) Optional<Verb> electionVerb,
-        @Param(value = "verb of an answer", hidden = true) Optional<Verb> okVerb,
+        @Param("verb of a greeting") Optional<Verb> helloVerb,
+        @Param("verb of an election") Optional<Verb> electionVerb,
+        @Param("verb of an answer") Optional<Verb> okVerb,
 
-        @Param(value = "verb of an announcement", hidden = true)
+        @Param("verb of an announcement")
         Optional<Verb> coordinatorVerb,
 
-        @Param(value = "verb of a probe", hidden = true) Optional<Verb> probeVerb,
+        @Param("verb of a probe") Optional<Verb> probeVerb,
 
-        @Param(value = "format of an election message", hidden = true)
+        @Param("format of an election message")
         Optional<Asking> asking,
 
-        @Param(value = "format of an answer", hidden = true) Optional<Answering> answering,
+        @Param("format of an answer") Optional<Answering> answering,
 
-        @Param(value = "format of a leader's announcement", hidden = true)
+        @Param("format of a leader's announcement")
         Optional<Announcing> announcing) {
 
     /** The first word of a message. */

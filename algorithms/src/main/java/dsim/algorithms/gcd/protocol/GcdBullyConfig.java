@@ -1,5 +1,6 @@
 package dsim.algorithms.gcd.protocol;
 
+import dsim.algorithm.SetByDsim;
 import dsim.actor.Address;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
@@ -46,17 +47,15 @@ public record GcdBullyConfig(
 
         @Param(
                 value = "a new leader elects again at once for a member that it has not informed",
-                byDefault = "false",
-                hidden = true)
+                byDefault = "false") @SetByDsim
         boolean informLatecomers,
 
         @Param(
                 value = "an announcement without a name is not credited to a member that refuses connections",
-                byDefault = "false",
-                hidden = true)
+                byDefault = "false") @SetByDsim
         boolean rememberRefusals,
 
-        @Param(value = "asking the GCD for the leader's address starts no election", byDefault = "true", hidden = true)
+        @Param(value = "asking the GCD for the leader's address starts no election", byDefault = "true") @SetByDsim
         @Corrects(revision = 7)
         boolean lookUpLeader,
 

@@ -1,5 +1,6 @@
 package dsim.algorithms.torrent.live;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
@@ -14,13 +15,12 @@ record ClientConfig(
                 byDefault = "0fcecd584398809e723082fc7f2bdece189570f3 20 16384 http://127.0.0.1:6969/announce")
         TorrentSource torrent,
 
-        @Param(value = "all trackers in tiers, each with blanks between its URLs", absent = "none", hidden = true)
+        @Param(value = "all trackers in tiers, each with blanks between its URLs", absent = "none") @SetByDsim
         Optional<ImmutableList<TrackerTier>> trackers,
 
         @Param(
                 value = "whether it calls listed peers between the answers of those trackers",
-                byDefault = "true",
-                hidden = true)
+                byDefault = "true") @SetByDsim
         @Corrects(revision = 2)
         boolean redial,
 

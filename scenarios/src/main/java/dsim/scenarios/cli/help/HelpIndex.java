@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.help;
 
+import dsim.scenarios.compile.value.OldWords;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.ActionDefinition;
 import dsim.algorithm.AlgorithmDefinition;
@@ -91,7 +92,7 @@ public final class HelpIndex {
         algorithm.checks().forEach(check -> add(check, of));
         algorithm.metrics().forEach(metric -> add(metric, of));
         ConfigSchema<?> schema = ConfigSchema.of(algorithm.config());
-        for (Parameter<?> field : schema.listed()) {
+        for (Parameter<?> field : OldWords.currentParameters(algorithm)) {
             String value = field.byDefault().orElseGet(field.type()::example);
             String limits = schema.limits(field);
             String doc = field.doc() + ": " + field.type().name() + (limits.isEmpty() ? "" : ", " + limits)

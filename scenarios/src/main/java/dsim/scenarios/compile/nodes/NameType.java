@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
-import dsim.scenarios.compile.value.DeprecatedWords;
+import dsim.scenarios.compile.value.OldWords;
 import dsim.scenarios.program.check.DeathChecks;
 import dsim.scenarios.program.check.LabRules;
 import dsim.scenarios.program.check.ProgramAlgorithm;
@@ -63,7 +63,7 @@ public final class NameType<E> extends ValueType<E> {
     /** The element with a name. Reports no problem if there is none. */
     public Optional<E> lookUp(String name, Scope scope) {
         return Scope.find(known(name, scope), nameOf, name)
-                .or(() -> Scope.find(named(DeprecatedWords.sharingNames(scope.algorithms(), registry)), nameOf, name));
+                .or(() -> Scope.find(named(OldWords.sharingNames(scope.algorithms(), registry)), nameOf, name));
     }
 
     /** The elements of the scenario's algorithms, or of all algorithms if a group's algorithm is unknown. */

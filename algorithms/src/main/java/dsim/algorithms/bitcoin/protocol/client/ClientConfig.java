@@ -1,5 +1,6 @@
 package dsim.algorithms.bitcoin.protocol.client;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
@@ -44,7 +45,7 @@ public record ClientConfig(
         @Param(value = "whether it goes on fetching earlier blocks when it has all spent outputs", byDefault = "false")
         boolean allBlocks,
 
-        @Param(value = "whether it calls further peers while one is slow to accept", byDefault = "false", hidden = true)
+        @Param(value = "whether it calls further peers while one is slow to accept", byDefault = "false") @SetByDsim
         boolean sideBySide,
 
         Submission submission) {

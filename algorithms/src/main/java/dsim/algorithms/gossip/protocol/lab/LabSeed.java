@@ -1,5 +1,6 @@
 package dsim.algorithms.gossip.protocol.lab;
 
+import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -64,7 +65,7 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
                     byDefault = "false")
             boolean lowersDegrees,
 
-            @Param(value = "closes a connection on which a peer would wait for ever", byDefault = "true", hidden = true)
+            @Param(value = "closes a connection on which a peer would wait for ever", byDefault = "true") @SetByDsim
             @Corrects(revision = 4)
             boolean hangUp) {}
 

@@ -42,11 +42,6 @@ record ParamValues(
     }
 
     @Override
-    public boolean hidden() {
-        return false;
-    }
-
-    @Override
     public Class<? extends Annotation> annotationType() {
         return Param.class;
     }

@@ -1,11 +1,14 @@
 package dsim.scenarios.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.scenarios.cli.option.Subcommands;
+import org.junit.jupiter.params.provider.ValueSource;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.testkit.Shell;
@@ -20,19 +23,13 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The scenario words, options and JSON fields of d5c1349 keep their meaning. */
-class DeprecatedNamesTest {
+/** The words of stored scenarios keep their meaning, but are no options. */
+class OldWordsTest {
 
-    private static final ImmutableList<String> DIALECT_OPTIONS = ImmutableList.of(
-            "--join-verb",
-            "--hello-verb",
-            "--election-verb",
-            "--ok-verb",
-            "--coordinator-verb",
-            "--probe-verb",
-            "--asking",
-            "--answering",
-            "--announcing");
+    private static final ImmutableList<String> STORED_KEYS = ImmutableList.copyOf(Splitter.on(' ').split(
+            "join-verb hello-verb election-verb ok-verb coordinator-verb probe-verb asking answering announcing"
+            + " beyond-rounding report-all-fingers count-once connect-first keep-pool look-up-leader test-connections hang-up redial"
+            + " url side-by-side given-keys given-values clock-from pool late-after inform-latecomers remember-refusals trackers"));
 
     @TempDir
     private Path directory;
@@ -46,7 +43,7 @@ class DeprecatedNamesTest {
     }
 
     @Test
-    void readsDeprecatedWordsAsTheCurrentOnes() throws IOException {
+    void readsOldWordsAsTheCurrentOnes() throws IOException {
         String text = """
             stop: {at: 9s}
             nodes:
@@ -98,26 +95,38 @@ class DeprecatedNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"live,gcd", "live,bully", "serve,gcd", "serve,member"})
-    void hidesDeprecatedOptions(String command, String word) {
-        CommandLine line = Main.commandLine(Shell.in(directory).console(), ImmutableList.of(command, word))
-                .getSubcommands()
-                .get(command)
-                .getSubcommands()
-                .get(word);
+    @ValueSource(strings = {"live", "serve"})
+    void areNoOptionsOfLiveCommands(String command) {
+        CommandLine line = Main.commandLine(Shell.in(directory).console(), Subcommands.ALL).getSubcommands().get(command);
 
-        for (String option : DIALECT_OPTIONS) {
-            assertNotNull(line.getCommandSpec().findOption(option), option);
-            assertFalse(line.getUsageMessage().contains(option), option);
-        }
+        assertThat(line.getSubcommands()).containsKey("gcd");
+        line.getSubcommands().forEach((word, mode) -> assertThat(STORED_KEYS)
+                .as(word)
+                .allMatch(key -> mode.getCommandSpec().findOption("--" + key) == null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gcd-bully, join-verb, HI",
+        "chord, report-all-fingers, false",
+        "bully, late-after, never",
+        "chang-roberts, probe-every, never"
+    })
+    void areKeysOfScenariosButNoOptionsOfRun(String algorithm, String key, String value) throws IOException {
+        String daemon = algorithm.equals("gcd-bully") ? "gcd: {run: gcd}, " : "";
+        Files.writeString(
+                directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {" + daemon + "p: {run: " + algorithm + ", count: 3}}}");
+
+        assertEquals(0, run("run s.yaml --set nodes.p.params." + key + "=" + value).exitCode());
+        assertEquals(2, run("run s.yaml --" + key + "=" + value).exitCode());
     }
 
     @Test
-    void namesTheOptionOfAnInvalidVerb() {
-        Shell.Said said = run("serve member --slow --hello-verb=");
+    void namesTheSettingOfAnInvalidVerb() {
+        Shell.Said said = run("serve member --slow --set hello-verb=''");
 
         assertEquals(2, said.exitCode());
-        assertTrue(said.err().contains("--hello-verb : a verb has 1 to 40 characters"), said.err());
+        assertTrue(said.err().contains("a verb has 1 to 40 characters"), said.err());
     }
 
     @Test
