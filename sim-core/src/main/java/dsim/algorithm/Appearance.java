@@ -264,8 +264,8 @@ public final class Appearance {
     }
 
     /**
-     * Internal: gives this change a step in the player, although the narration does not mention it. An empty caption
-     * adds no step.
+     * Gives this change a step in the player, although the narration does not mention it. An empty caption adds no
+     * step.
      */
     public Appearance step(String caption) {
         return caption.isEmpty() ? this : stages(List.of(news(caption)));
@@ -286,10 +286,7 @@ public final class Appearance {
         return news;
     }
 
-    /**
-     * Internal: gives the player a sentence to show instead of the narration's sentence, for example with rounded
-     * numbers.
-     */
+    /** Gives the player a sentence to show instead of the narration's sentence, for example with rounded numbers. */
     public Appearance caption(String sentence) {
         Appearance copy = copy();
         copy.caption = sentence;
@@ -299,6 +296,15 @@ public final class Appearance {
     /** Internal: empty if the player shows the narration's sentence. */
     public String caption() {
         return caption;
+    }
+
+    /**
+     * Gives one of the {@link #stages} a small table, which stands beside the nodes during that step.
+     *
+     * @param markedRow the position of the highlighted row, from 0
+     */
+    public Appearance sketch(Table table, int markedRow) {
+        return sketch(new Sketch.Rows(table, ImmutableList.of(markedRow)));
     }
 
     /** Internal: gives one of the {@link #stages} a drawing. */

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.check.ReportObserver;
 import dsim.document.Document;
 import dsim.document.Section;
+import dsim.trace.TraceEvent;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,13 @@ public interface LiveObserver extends ReportObserver {
 
     /** A sentence that the user reads before the run. */
     default Optional<String> note() {
+        return Optional.empty();
+    }
+
+    /**
+     * A sentence about an event that only a live run prints, without a full stop, such as a server's line for a client.
+     */
+    default Optional<String> sentenceAbout(TraceEvent event) {
         return Optional.empty();
     }
 

@@ -20,6 +20,11 @@ public record Answer(ImmutableList<String> sentences, ImmutableList<Section> evi
                 ImmutableList.of());
     }
 
+    /** An answer that tells what has gone wrong. The short form shows it even after a check has failed. */
+    public static Answer problem(String sentence) {
+        return Emphasis.PROBLEM.of(sentence);
+    }
+
     /** The answers among some sections, as one. */
     public static Answer in(Iterable<? extends Section> sections) {
         ImmutableList.Builder<String> sentences = ImmutableList.builder();

@@ -32,7 +32,7 @@ public record Facts(String key, String title, ImmutableList<Fact> facts) impleme
         return new Facts(key, title, ImmutableList.copyOf(facts));
     }
 
-    /** Internal: facts without a heading. In JSON, they are members of the report's own object. */
+    /** Facts without a heading. In JSON, they are members of the report's own object. */
     public static Facts topLevel(Fact... facts) {
         return topLevel(ImmutableList.copyOf(facts));
     }

@@ -3,8 +3,7 @@ package dsim.trace;
 import java.util.List;
 
 /**
- * Internal: a message with fields that only serve the implementation. The player leaves these fields out of the
- * message's box.
+ * A message with fields that only serve the implementation. The player leaves these fields out of the message's box.
  */
 public interface Bookkeeping {
 

@@ -36,8 +36,7 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
 
             ElectionOptions options,
 
-            @Param("this algorithm has no probes")
-            Optional<Probes> probeEvery) {
+            @Param("this algorithm has no probes") Optional<Probes> probeEvery) {
 
         /** Lets this algorithm run a scenario that turns off the probes of Bully and of the ring. */
         public enum Probes {

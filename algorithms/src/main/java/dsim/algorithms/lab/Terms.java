@@ -9,8 +9,8 @@ import java.util.Optional;
  * The terms in which a lab tells one run: how its nodes are called, and which steps make up the working of the user's
  * exercise. The narration, the descriptions of faults and the player all ask these terms.
  *
- * <p>The {@linkplain Input inputs} record in hidden parameters which values the user has given. So a saved run, and a
- * copy of the lab, are told in the same terms.
+ * <p>The {@linkplain Input inputs} record in parameters which values the user has given. So a saved run, and a copy of
+ * the lab, are told in the same terms.
  */
 public interface Terms {
     /** The terms of a run that belongs to no such lab. */

@@ -2,6 +2,7 @@ package dsim.algorithms.uppercase;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
@@ -10,10 +11,8 @@ import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
-import dsim.document.Emphasis;
 import dsim.document.Numbers;
 import dsim.document.Section;
-import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Says when the clients have their answers, or why they have none. Clients with the same outcome share a sentence. */
-final class ClientOutcomes implements ReportObserver, StateSink {
+final class ClientOutcomes implements ReportObserver {
 
     private static final int SENTENCES_MAX = 4;
     private static final int TEXT_MAX = 80;
@@ -37,6 +36,11 @@ final class ClientOutcomes implements ReportObserver, StateSink {
 
     ClientOutcomes(Deployment<ClientConfig> run) {
         this.run = run;
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
     }
 
     @Override
@@ -73,7 +77,7 @@ final class ClientOutcomes implements ReportObserver, StateSink {
         if (!askedAtNanos.isEmpty()) {
             List<String> waiting =
                     askedAtNanos.keySet().stream().map(Address::host).toList();
-            answers.add(Emphasis.PROBLEM.of("The run ended while " + subject(waiting)
+            answers.add(Answer.problem("The run ended while " + subject(waiting)
                     + " was still waiting for its answer. For a longer run, raise the scenario's stop.at,"
                     + " and any --until or --for."));
         }
@@ -86,7 +90,7 @@ final class ClientOutcomes implements ReportObserver, StateSink {
 
     private static Answer answer(Outcome outcome, Set<String> names) {
         String sentence = "Over " + outcome.transport + ", " + subject(names) + " " + outcome.words + ".";
-        return outcome.isAnswer ? Answer.of(sentence) : Emphasis.PROBLEM.of(sentence);
+        return outcome.isAnswer ? Answer.of(sentence) : Answer.problem(sentence);
     }
 
     private static String subject(Collection<String> names) {

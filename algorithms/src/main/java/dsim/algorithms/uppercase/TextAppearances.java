@@ -1,12 +1,10 @@
 package dsim.algorithms.uppercase;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
 import dsim.algorithm.Deployment;
-import dsim.algorithm.Sketch;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
 import dsim.algorithms.uppercase.Uppercase.Protocol;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
@@ -129,7 +127,7 @@ final class TextAppearances implements Function<TraceEvent, Map<Address, Appeara
                 .words("", "where", Row::place)
                 .words("", "event", Row::action)
                 .build();
-        Appearance stage = look.news(lesson).sketch(new Sketch.Rows(table, ImmutableList.of(rows.size() - 1)));
+        Appearance stage = look.news(lesson).sketch(table, rows.size() - 1);
         return ImmutableMap.of(event.node(), ended.stages(List.of(stage)));
     }
 

@@ -13,14 +13,11 @@ import dsim.algorithm.AlgorithmProvider;
 import dsim.algorithm.Param;
 import dsim.algorithm.Sentences;
 import dsim.algorithm.Tolerance;
-import dsim.algorithm.advice.ServerLog;
-import dsim.algorithms.lab.Tally;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.document.Numbers;
-import dsim.trace.TraceEvent;
 import java.time.Duration;
 
 /** {@code run: uppercase-server} and {@code run: uppercase-client}. */
@@ -84,10 +81,8 @@ public final class Uppercase implements AlgorithmProvider {
                 .serve(
                         "uppercase",
                         "Answers each text in capitals",
-                        mode -> mode.port(config -> PORT)
-                                .observer(request -> new ServerLog<>(
-                                        TraceEvent.Kind.DELIVER, Text.class, text -> "sends: " + text.text())))
-                .localResult(() -> new Tally().countsSent(Text.class, "answered", "request"))
+                        mode -> mode.port(config -> PORT).observer(request -> new ReceivedTexts()))
+                .localResult(ServerResult::new)
                 .build();
     }
 
@@ -100,9 +95,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .transport(config -> config.transport().transport())
                 .client()
                 .assumes("the server is up and no datagram is lost: a client asks once")
-                .localResult(() -> new Tally()
-                        .notes(Answered.class, answer -> "got the answer " + Tally.quoted(answer.text()))
-                        .notes(UppercaseObservation.Failed.class, failure -> "got no answer"))
+                .localResult(ClientResult::new)
                 .revision(2, "a restarted client counts once", "answered")
                 .revision(3, "a client stops reading an answer above 65,536 characters")
                 .requests(TextRequests::new)

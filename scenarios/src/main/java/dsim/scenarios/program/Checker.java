@@ -83,8 +83,7 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
         if (!claim.isDueAtEnd()) {
             return Optional.empty();
         }
-        return claim.judgedCheck()
-                .flatMap(check -> CheckKind.of(check).checker());
+        return claim.judgedCheck().flatMap(check -> CheckKind.of(check).checker());
     }
 
     @Override

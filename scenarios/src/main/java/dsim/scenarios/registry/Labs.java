@@ -20,7 +20,7 @@ public final class Labs {
      * loader.
      */
     public static final ImmutableList<Lab> ALL = ImmutableList.<Lab>builder()
-            .add(dsim.algorithms.uppercase.UppercaseLab.LAB)
+            .add(dsim.algorithms.uppercase.lab.UppercaseLab.LAB)
             .add(dsim.algorithms.gcd.GcdLab.LAB)
             .add(dsim.algorithms.gcd.BullyLab.LAB)
             .add(dsim.algorithms.arbitrage.ArbitrageLab.LAB)

@@ -1,6 +1,5 @@
 package dsim.scenarios.schema;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
@@ -9,6 +8,7 @@ import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
 import dsim.algorithm.Param.Unit;
 import dsim.algorithm.Range;
+import dsim.algorithm.SetByDsim;
 import dsim.scenarios.yaml.Tree;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -52,7 +52,8 @@ public final class ConfigSchema<C extends Record> {
         Object valueIn(Values values);
 
         /** A parameter. */
-        record Single(Parameter<?> parameter, Param declaration, Class<?> type, Type generic, boolean isSetByDsim) implements Part {
+        record Single(Parameter<?> parameter, Param declaration, Class<?> type, Type generic, boolean isSetByDsim)
+                implements Part {
             @Override
             public Object valueIn(Values values) {
                 return converted(values.get(parameter), type);
@@ -178,7 +179,11 @@ public final class ConfigSchema<C extends Record> {
         Param declaration = component.getAnnotation(Param.class);
         if (declaration != null) {
             return new Part.Single(
-                    parameter(component, declaration), declaration, component.getType(), component.getGenericType(), component.getAnnotation(SetByDsim.class) != null);
+                    parameter(component, declaration),
+                    declaration,
+                    component.getType(),
+                    component.getGenericType(),
+                    component.getAnnotation(SetByDsim.class) != null);
         } else if (component.getAnnotation(Corrects.class) != null) {
             return new Part.Switch(switchKey(Parameter.nameOf(component)));
         } else if (isNested(component)) {
@@ -233,8 +238,7 @@ public final class ConfigSchema<C extends Record> {
         for (Part part : parts) {
             if (part instanceof Part.Nested nested) {
                 setByUsers.addAll(nested.record().setByUsers());
-            } else if (part instanceof Part.Single single
-                    && !single.isSetByDsim()) {
+            } else if (part instanceof Part.Single single && !single.isSetByDsim()) {
                 setByUsers.add(single.parameter());
             }
         }

@@ -2,15 +2,12 @@ package dsim.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dsim.scenarios.cli.option.Subcommands;
-import org.junit.jupiter.params.provider.ValueSource;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import dsim.scenarios.cli.option.Subcommands;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,10 +24,12 @@ import tools.jackson.databind.json.JsonMapper;
 /** The words of stored scenarios keep their meaning, but are no options. */
 class OldWordsTest {
 
-    private static final ImmutableList<String> STORED_KEYS = ImmutableList.copyOf(Splitter.on(' ').split(
-            "join-verb hello-verb election-verb ok-verb coordinator-verb probe-verb asking answering announcing"
-            + " beyond-rounding report-all-fingers count-once connect-first keep-pool look-up-leader test-connections hang-up redial"
-            + " url side-by-side given-keys given-values clock-from pool late-after inform-latecomers remember-refusals trackers"));
+    private static final ImmutableList<String> STORED_KEYS = ImmutableList.copyOf(
+            Splitter.on(' ')
+                    .split(
+                            "join-verb hello-verb election-verb ok-verb coordinator-verb probe-verb asking answering announcing"
+                                    + " beyond-rounding report-all-fingers count-once connect-first keep-pool look-up-leader test-connections hang-up redial"
+                                    + " url side-by-side given-keys given-values clock-from pool late-after inform-latecomers remember-refusals trackers"));
 
     @TempDir
     private Path directory;
@@ -97,12 +97,15 @@ class OldWordsTest {
     @ParameterizedTest
     @ValueSource(strings = {"live", "serve"})
     void areNoOptionsOfLiveCommands(String command) {
-        CommandLine line = Main.commandLine(Shell.in(directory).console(), Subcommands.ALL).getSubcommands().get(command);
+        CommandLine line = Main.commandLine(Shell.in(directory).console(), Subcommands.ALL)
+                .getSubcommands()
+                .get(command);
 
         assertThat(line.getSubcommands()).containsKey("gcd");
-        line.getSubcommands().forEach((word, mode) -> assertThat(STORED_KEYS)
-                .as(word)
-                .allMatch(key -> mode.getCommandSpec().findOption("--" + key) == null));
+        line.getSubcommands()
+                .forEach((word, mode) -> assertThat(STORED_KEYS)
+                        .as(word)
+                        .allMatch(key -> mode.getCommandSpec().findOption("--" + key) == null));
     }
 
     @ParameterizedTest
@@ -115,9 +118,11 @@ class OldWordsTest {
     void areKeysOfScenariosButNoOptionsOfRun(String algorithm, String key, String value) throws IOException {
         String daemon = algorithm.equals("gcd-bully") ? "gcd: {run: gcd}, " : "";
         Files.writeString(
-                directory.resolve("s.yaml"), "{stop: {at: 1s}, nodes: {" + daemon + "p: {run: " + algorithm + ", count: 3}}}");
+                directory.resolve("s.yaml"),
+                "{stop: {at: 1s}, nodes: {" + daemon + "p: {run: " + algorithm + ", count: 3}}}");
 
-        assertEquals(0, run("run s.yaml --set nodes.p.params." + key + "=" + value).exitCode());
+        assertEquals(
+                0, run("run s.yaml --set nodes.p.params." + key + "=" + value).exitCode());
         assertEquals(2, run("run s.yaml --" + key + "=" + value).exitCode());
     }
 

@@ -15,8 +15,8 @@ import java.util.function.Function;
  */
 public record ServerLog<M>(TraceEvent.Kind kind, Class<M> type, Function<M, String> predicate) implements LiveObserver {
 
-    /** The sentence about an event; empty if there is nothing to say. */
-    public Optional<String> sentence(TraceEvent event) {
+    @Override
+    public Optional<String> sentenceAbout(TraceEvent event) {
         return event.kind() == kind && type.isInstance(event.subject())
                 ? Optional.of(event.peer().name() + " " + predicate.apply(type.cast(event.subject())))
                 : Optional.empty();

@@ -1,10 +1,10 @@
 package dsim.algorithms.arbitrage.exchange;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Pair;
 import dsim.algorithms.pricefeed.protocol.FeedMessage;

@@ -1,9 +1,9 @@
 package dsim.algorithms.arbitrage.protocol;
 
-import dsim.algorithm.SetByDsim;
 import dsim.actor.Address;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.arbitrage.exchange.Exchange;
 import dsim.algorithms.arbitrage.exchange.ExchangeConfig;
 import dsim.algorithms.pricefeed.protocol.Layout;
@@ -51,7 +51,8 @@ public record ArbitrageConfig(
         @Param(value = "doubles silence-after after each silence, up to 'renew'", byDefault = "false")
         boolean backOff,
 
-        @Param(value = "searches on if rounded prices can explain all gains found", byDefault = "true") @SetByDsim
+        @Param(value = "searches on if rounded prices can explain all gains found", byDefault = "true")
+        @SetByDsim
         @Corrects(revision = 4)
         boolean beyondRounding) {
 

@@ -1,6 +1,5 @@
 package dsim.algorithms.clocks.protocol;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -8,6 +7,7 @@ import dsim.actor.Context;
 import dsim.actor.HostContext;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.clocks.protocol.BerkeleyMessage.Candidacy;
 import dsim.algorithms.clocks.protocol.BerkeleyMessage.Correct;
 import dsim.algorithms.clocks.protocol.BerkeleyMessage.Poll;
@@ -71,9 +71,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
             @Param(value = "clock correction method", byDefault = "step")
             Adjustment adjust,
 
-            @Param(
-                    value = "who has chosen the clock's setting; --clock records it",
-                    byDefault = "scenario") @SetByDsim
+            @Param(value = "who has chosen the clock's setting; --clock records it", byDefault = "scenario") @SetByDsim
             ClockOrigin clockFrom) {
 
         public Config {

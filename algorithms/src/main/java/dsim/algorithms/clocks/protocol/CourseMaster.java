@@ -1,6 +1,5 @@
 package dsim.algorithms.clocks.protocol;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -9,6 +8,7 @@ import dsim.actor.DisconnectReason;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.clocks.wire.CourseFormat;
 import dsim.algorithms.clocks.wire.CourseMessage;
 import dsim.algorithms.clocks.wire.CourseMessage.ClockReport;
@@ -57,9 +57,8 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
 
             CourseFormat format,
 
-            @Param(
-                    value = "whether a report that crosses its correction is discarded",
-                    byDefault = "true") @SetByDsim
+            @Param(value = "whether a report that crosses its correction is discarded", byDefault = "true")
+            @SetByDsim
             @Corrects(revision = 2)
             boolean countOnce,
 

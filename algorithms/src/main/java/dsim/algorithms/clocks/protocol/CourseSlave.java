@@ -1,6 +1,5 @@
 package dsim.algorithms.clocks.protocol;
 
-import dsim.algorithm.SetByDsim;
 import dsim.actor.Actor;
 import dsim.actor.Address;
 import dsim.actor.Context;
@@ -9,6 +8,7 @@ import dsim.actor.HostContext;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.clocks.protocol.ClockObservation.MasterDisconnected;
 import dsim.algorithms.clocks.protocol.ClockObservation.Suspicion;
 import dsim.algorithms.clocks.wire.CourseFormat;
@@ -54,15 +54,14 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
 
             CourseFormat format,
 
-            @Param(value = "whether the clock is first read after TCP's handshake", byDefault = "true") @SetByDsim
+            @Param(value = "whether the clock is first read after TCP's handshake", byDefault = "true")
+            @SetByDsim
             @Corrects(revision = 2)
             boolean connectFirst,
 
             @Corrects(revision = 3) boolean needsSteadySwing,
 
-            @Param(
-                    value = "who has chosen the clock's setting; --clock records it",
-                    byDefault = "scenario") @SetByDsim
+            @Param(value = "who has chosen the clock's setting; --clock records it", byDefault = "scenario") @SetByDsim
             ClockOrigin clockFrom) {}
 
     private final Config config;

@@ -1,10 +1,10 @@
 package dsim.algorithms.clocks.protocol;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.clocks.wire.Ntp;
 import dsim.algorithms.clocks.wire.TimeFormat;
 import java.time.Duration;
@@ -41,16 +41,16 @@ public record CristianConfig(
         @Param(value = "a known bug, as an exercise", byDefault = "none")
         Bug bug,
 
-        @Param(value = "whether the round trip begins after TCP's handshake", byDefault = "true") @SetByDsim
+        @Param(value = "whether the round trip begins after TCP's handshake", byDefault = "true")
+        @SetByDsim
         @Corrects(revision = 5)
         boolean connectFirst,
 
         @Param(value = "the addresses of an NTP server's name, which are tried in turn", absent = "none") @SetByDsim
         Optional<ImmutableList<Address>> pool,
 
-        @Param(
-                value = "if a member of a pool refuses, the other members are still asked",
-                byDefault = "true") @SetByDsim
+        @Param(value = "if a member of a pool refuses, the other members are still asked", byDefault = "true")
+        @SetByDsim
         @Corrects(revision = 6)
         boolean keepPool,
 

@@ -1,7 +1,7 @@
 package dsim.algorithms.election.protocol;
 
-import dsim.algorithm.SetByDsim;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.codec.Transport;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +27,8 @@ public record ElectionOptions(
                 value = "pause between two starts after which nodes are late",
                 byDefault = "1s",
                 min = "1ns",
-                absent = "never") @SetByDsim
+                absent = "never")
+        @SetByDsim
         Optional<Duration> lateAfter) {
 
     /** Whether a node that starts without a leader holds an election. A restarted node is late too. */

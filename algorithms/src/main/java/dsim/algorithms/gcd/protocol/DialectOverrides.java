@@ -7,25 +7,21 @@ import java.util.Optional;
  * Single verbs and shapes that replace the defaults of a {@link Dialect}. A shape given here is used with every peer.
  */
 public record DialectOverrides(
-        @Param("verb of a request to the GCD")
-        Optional<Verb> joinVerb,
+        @Param("verb of a request to the GCD") Optional<Verb> joinVerb,
 
         @Param("verb of a greeting") Optional<Verb> helloVerb,
         @Param("verb of an election") Optional<Verb> electionVerb,
         @Param("verb of an answer") Optional<Verb> okVerb,
 
-        @Param("verb of an announcement")
-        Optional<Verb> coordinatorVerb,
+        @Param("verb of an announcement") Optional<Verb> coordinatorVerb,
 
         @Param("verb of a probe") Optional<Verb> probeVerb,
 
-        @Param("format of an election message")
-        Optional<Asking> asking,
+        @Param("format of an election message") Optional<Asking> asking,
 
         @Param("format of an answer") Optional<Answering> answering,
 
-        @Param("format of a leader's announcement")
-        Optional<Announcing> announcing) {
+        @Param("format of a leader's announcement") Optional<Announcing> announcing) {
 
     /** The first word of a message. */
     public record Verb(String text) {

@@ -1,10 +1,10 @@
 package dsim.algorithms.gcd.protocol;
 
-import dsim.algorithm.SetByDsim;
 import dsim.actor.Address;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
 import dsim.algorithm.Range;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithm.advice.LimitedInSize;
 import dsim.algorithms.election.protocol.ElectionOptions;
 import dsim.algorithms.election.protocol.IdOrder;
@@ -45,17 +45,18 @@ public record GcdBullyConfig(
                 unit = Param.Unit.RATIO)
         double unheard,
 
-        @Param(
-                value = "a new leader elects again at once for a member that it has not informed",
-                byDefault = "false") @SetByDsim
+        @Param(value = "a new leader elects again at once for a member that it has not informed", byDefault = "false")
+        @SetByDsim
         boolean informLatecomers,
 
         @Param(
                 value = "an announcement without a name is not credited to a member that refuses connections",
-                byDefault = "false") @SetByDsim
+                byDefault = "false")
+        @SetByDsim
         boolean rememberRefusals,
 
-        @Param(value = "asking the GCD for the leader's address starts no election", byDefault = "true") @SetByDsim
+        @Param(value = "asking the GCD for the leader's address starts no election", byDefault = "true")
+        @SetByDsim
         @Corrects(revision = 7)
         boolean lookUpLeader,
 

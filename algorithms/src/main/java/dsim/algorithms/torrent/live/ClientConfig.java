@@ -1,9 +1,9 @@
 package dsim.algorithms.torrent.live;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.torrent.protocol.PeerConfig;
 import dsim.algorithms.torrent.protocol.TrackerTier;
 import java.util.Optional;
@@ -18,9 +18,8 @@ record ClientConfig(
         @Param(value = "all trackers in tiers, each with blanks between its URLs", absent = "none") @SetByDsim
         Optional<ImmutableList<TrackerTier>> trackers,
 
-        @Param(
-                value = "whether it calls listed peers between the answers of those trackers",
-                byDefault = "true") @SetByDsim
+        @Param(value = "whether it calls listed peers between the answers of those trackers", byDefault = "true")
+        @SetByDsim
         @Corrects(revision = 2)
         boolean redial,
 

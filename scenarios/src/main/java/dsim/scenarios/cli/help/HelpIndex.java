@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.help;
 
-import dsim.scenarios.compile.value.OldWords;
 import com.google.common.collect.ImmutableList;
 import dsim.algorithm.ActionDefinition;
 import dsim.algorithm.AlgorithmDefinition;
@@ -9,6 +8,7 @@ import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
 import dsim.fault.FaultKind;
 import dsim.scenarios.compile.nodes.ProgramFormat;
+import dsim.scenarios.compile.value.OldWords;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.Language;

@@ -1,6 +1,5 @@
 package dsim.scenarios.compile.expect;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -15,6 +14,7 @@ import dsim.scenarios.compile.value.TargetType;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.ProgramSettings;

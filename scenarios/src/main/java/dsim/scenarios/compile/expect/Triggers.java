@@ -1,6 +1,5 @@
 package dsim.scenarios.compile.expect;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.check.Trigger;
@@ -8,7 +7,7 @@ import dsim.fault.FaultKind;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.model.ExpectationSpec;
-import dsim.scenarios.program.watch.Prints;
+import dsim.scenarios.program.CheckKind;
 import java.util.List;
 import java.util.Optional;
 

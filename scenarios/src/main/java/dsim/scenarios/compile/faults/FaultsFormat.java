@@ -1,6 +1,5 @@
 package dsim.scenarios.compile.faults;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -16,7 +15,7 @@ import dsim.scenarios.compile.value.Route;
 import dsim.scenarios.compile.value.TargetType;
 import dsim.scenarios.compile.value.TimeType;
 import dsim.scenarios.model.Check;
-import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.Quantity;

@@ -49,7 +49,8 @@ public final class OldWords {
             scenario.mappingsIn("faults").values().forEach(fault -> rename(fault, old, current));
             for (Tree.Mapping check : scenario.mappingsIn("expect").values()) {
                 if (check.text("after").equals(Optional.of(old))) {
-                    check.put("after", check.keyPlace("after"), new Tree.Leaf(check.valuePlace("after"), current, false));
+                    check.put(
+                            "after", check.keyPlace("after"), new Tree.Leaf(check.valuePlace("after"), current, false));
                 }
             }
         }
@@ -98,7 +99,8 @@ public final class OldWords {
     /** The parameters that the help shows and that commands offer as options: users set them, and they are not old. */
     public static ImmutableList<Parameter<?>> currentParameters(AlgorithmDefinition<?, ?, ?> algorithm) {
         return ConfigSchema.of(algorithm.config()).setByUsers().stream()
-                .filter(parameter -> TABLE.stream().noneMatch(word -> word.isParameter(algorithm.name(), parameter.name())))
+                .filter(parameter ->
+                        TABLE.stream().noneMatch(word -> word.isParameter(algorithm.name(), parameter.name())))
                 .collect(ImmutableList.toImmutableList());
     }
 
@@ -109,7 +111,10 @@ public final class OldWords {
                 .collect(ImmutableList.toImmutableList());
     }
 
-    /** Renames a key. If both spellings occur, the later one counts, because overrides come after the values of the file. */
+    /**
+     * Renames a key. If both spellings occur, the later one counts, because overrides come after the values of the
+     * file.
+     */
     private static void rename(Tree.Mapping mapping, String old, String current) {
         ImmutableList<String> keys = ImmutableList.copyOf(mapping.entries().keySet());
         if (keys.indexOf(old) > keys.indexOf(current)) {

@@ -1,17 +1,14 @@
 package dsim.scenarios.hunt.shrink;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dsim.check.Verdict;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.EventBudget;
-import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.program.Checker;
-import dsim.scenarios.program.watch.Prints;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.yaml.FlowText;
@@ -86,7 +83,9 @@ final class Cause {
     private static boolean waits(ScenarioShrinker.Failing failing) {
         return failing.failure().claimIn(failing.result()).stream()
                 .anyMatch(claim -> claim instanceof ExpectationSpec.Sometimes
-                        || (claim.isGoal() && CheckKind.of(claim.judgedCheck().orElseThrow()).awaitsOutput()));
+                        || (claim.isGoal()
+                                && CheckKind.of(claim.judgedCheck().orElseThrow())
+                                        .awaitsOutput()));
     }
 
     private static List<String> faults(ScenarioDraft draft) {

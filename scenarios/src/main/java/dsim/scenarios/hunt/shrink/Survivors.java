@@ -1,6 +1,5 @@
 package dsim.scenarios.hunt.shrink;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
@@ -10,8 +9,8 @@ import dsim.network.DropReason;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.ProgramSettings;
-import dsim.scenarios.program.check.FactCheck;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package dsim.scenarios.live.report;
 
 import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.LiveObserver;
-import dsim.algorithm.advice.ServerLog;
 import dsim.network.DropReason;
 import dsim.scenarios.live.plan.LivePlan;
 import dsim.trace.MessageTypes;
@@ -42,6 +41,6 @@ public final class LiveSentences implements Function<TraceEvent, Optional<String
                     + event.node().name() + " to " + event.peer().name() + " is lost"
                     + (losses == LOSSES_MAX ? "; further losses are only counted" : ""));
         }
-        return observer instanceof ServerLog<?> log ? log.sentence(event) : Optional.empty();
+        return observer.sentenceAbout(event);
     }
 }

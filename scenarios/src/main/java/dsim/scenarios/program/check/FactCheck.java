@@ -1,13 +1,13 @@
 package dsim.scenarios.program.check;
 
-import java.util.Optional;
-import dsim.scenarios.program.CheckKind;
 import dsim.algorithm.Deployment;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** A check of programs, with the kind of fact that it reads. */

@@ -1,6 +1,5 @@
 package dsim.scenarios.program.watch;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
@@ -13,6 +12,7 @@ import dsim.check.Trigger;
 import dsim.document.Numbers;
 import dsim.node.Behaviour;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.ProgramObservation;

@@ -1,11 +1,10 @@
 package dsim.scenarios.run.judge;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import dsim.check.Verdict;
-import dsim.scenarios.model.Check;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.check.ProgramOverlay;

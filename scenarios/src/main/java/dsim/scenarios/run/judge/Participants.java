@@ -1,7 +1,5 @@
 package dsim.scenarios.run.judge;
 
-import dsim.scenarios.program.WatchRule;
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultimap;
@@ -13,9 +11,9 @@ import dsim.fault.FaultReport;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.program.ProgramSettings;
-import dsim.scenarios.program.check.FactCheck;
-import dsim.scenarios.program.watch.Prints;
+import dsim.scenarios.program.WatchRule;
 import dsim.trace.MessageIdentity;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;

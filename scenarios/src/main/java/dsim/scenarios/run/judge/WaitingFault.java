@@ -1,13 +1,12 @@
 package dsim.scenarios.run.judge;
 
-import dsim.scenarios.program.CheckKind;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.check.Condition;
 import dsim.check.Eventually;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.model.Check;
-import dsim.scenarios.program.watch.Prints;
+import dsim.scenarios.program.CheckKind;
 import dsim.sim.Simulation;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;

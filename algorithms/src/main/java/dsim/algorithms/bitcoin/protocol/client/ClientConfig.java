@@ -1,9 +1,9 @@
 package dsim.algorithms.bitcoin.protocol.client;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.script.Payee;
 import java.time.Duration;

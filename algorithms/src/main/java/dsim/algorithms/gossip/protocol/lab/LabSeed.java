@@ -1,6 +1,5 @@
 package dsim.algorithms.gossip.protocol.lab;
 
-import dsim.algorithm.SetByDsim;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Actor;
 import dsim.actor.Address;
@@ -9,6 +8,7 @@ import dsim.actor.DisconnectReason;
 import dsim.algorithm.Corrects;
 import dsim.algorithm.GroupContext;
 import dsim.algorithm.Param;
+import dsim.algorithm.SetByDsim;
 import dsim.algorithms.gossip.protocol.GossipMessage.PeerEntry;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
@@ -65,7 +65,8 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
                     byDefault = "false")
             boolean lowersDegrees,
 
-            @Param(value = "closes a connection on which a peer would wait for ever", byDefault = "true") @SetByDsim
+            @Param(value = "closes a connection on which a peer would wait for ever", byDefault = "true")
+            @SetByDsim
             @Corrects(revision = 4)
             boolean hangUp) {}
 

@@ -1,4 +1,4 @@
-package dsim.algorithms.uppercase;
+package dsim.algorithms.uppercase.lab;
 
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
