@@ -1,10 +1,13 @@
 package dsim.reports.print;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import de.siegmar.fastcsv.writer.CsvWriter;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Table;
 import dsim.document.Value;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +58,11 @@ public final class CsvPrinter {
                         : Value.NONE);
             });
         }
-        StringBuilder text = new StringBuilder();
-        text.append(headings.stream().map(CsvPrinter::field).collect(Collectors.joining(",", "", "\r\n")));
+        StringWriter text = new StringWriter();
+        CsvWriter csv = CsvWriter.builder().bufferSize(0).build(text);
+        csv.writeRecord(Lists.transform(headings, CsvPrinter::withoutFormula));
         for (ImmutableList<Value> row : table.rows()) {
-            text.append(cells.stream()
-                    .map(cell -> field(ValueText.exact(cell.apply(row))))
-                    .collect(Collectors.joining(",", "", "\r\n")));
+            csv.writeRecord(Lists.transform(cells, cell -> withoutFormula(ValueText.exact(cell.apply(row)))));
         }
         return text.toString();
     }
@@ -77,10 +79,7 @@ public final class CsvPrinter {
     }
 
     /** Spreadsheets take a cell after an apostrophe as text. Some of them split lines at semicolons. */
-    private static String field(String text) {
-        String field =
-                NUMBER.matcher(text).matches() ? text : FORMULA.matcher(text).replaceAll("$1'");
-        boolean isPlain = field.chars().noneMatch(c -> c == ',' || c == '"');
-        return isPlain ? field : '"' + field.replace("\"", "\"\"") + '"';
+    private static String withoutFormula(String text) {
+        return NUMBER.matcher(text).matches() ? text : FORMULA.matcher(text).replaceAll("$1'");
     }
 }

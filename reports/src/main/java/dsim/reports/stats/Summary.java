@@ -6,6 +6,10 @@ import dsim.random.StreamKey;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.descriptive.moment.Mean;
+import org.apache.commons.math3.stat.descriptive.moment.Variance;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
 
 /**
  * Summary statistics: mean, standard deviation, quantiles and their intervals. Immutable.
@@ -21,12 +25,9 @@ public final class Summary {
 
     private Summary(double[] sorted) {
         this.sorted = sorted;
-        this.mean = mean(sorted);
-        double squares = 0;
-        for (double value : sorted) {
-            squares += (value - mean) * (value - mean);
-        }
-        this.standardDeviation = sorted.length > 1 ? StrictMath.sqrt(squares / (sorted.length - 1)) : Double.NaN;
+        this.mean = new Mean().evaluate(sorted);
+        this.standardDeviation =
+                sorted.length > 1 ? StrictMath.sqrt(new Variance().evaluate(sorted, mean)) : Double.NaN;
     }
 
     /**
@@ -46,19 +47,6 @@ public final class Summary {
         double[] sorted = values.clone();
         Arrays.sort(sorted);
         return new Summary(sorted);
-    }
-
-    /** The mean, computed in two passes to correct rounding errors. */
-    private static double mean(double[] values) {
-        double rough = 0;
-        for (double value : values) {
-            rough += value / values.length;
-        }
-        double correction = 0;
-        for (double value : values) {
-            correction += value - rough;
-        }
-        return rough + correction / values.length;
     }
 
     /** The number of values. */
@@ -110,10 +98,9 @@ public final class Summary {
         if (!(p >= 0 && p <= 1)) {
             throw new IllegalArgumentException("a quantile must be 0 to 1, not " + p);
         }
-        double rank = (sorted.length - 1) * p;
-        int below = (int) rank;
-        int above = Math.min(below + 1, sorted.length - 1);
-        return sorted[below] + (rank - below) * (sorted[above] - sorted[below]);
+        return p == 0
+                ? sorted[0]
+                : new Percentile().withEstimationType(EstimationType.R_7).evaluate(sorted, 100 * p);
     }
 
     /**

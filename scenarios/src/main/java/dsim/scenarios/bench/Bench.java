@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.math.Quantiles;
 import com.google.common.util.concurrent.internal.InternalFutureFailureAccess;
 import dsim.algorithms.arbitrage.protocol.QuoteBoard;
 import dsim.sim.Simulation;
@@ -166,9 +167,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
     }
 
     private static double median(DoubleStream values) {
-        double[] sorted = values.sorted().toArray();
-        int half = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
+        return Quantiles.median().computeInPlace(values.toArray());
     }
 
     /** The last line of the output of a new process, which has a working directory of its own. */

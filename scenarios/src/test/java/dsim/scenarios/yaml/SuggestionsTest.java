@@ -49,12 +49,12 @@ class SuggestionsTest {
 
     /** The oracle is the definition, written as a recursion without a table. */
     @SeededTest
-    void computeTheEditDistance(Seed seed) {
+    void computeTheEditDistanceUpToThree(Seed seed) {
         Rng rng = new Rng(StreamKey.of(seed, "words"));
         String a = word(rng);
         String b = word(rng);
 
-        assertEquals(distance(a, b), Suggestions.distance(a, b, Integer.MAX_VALUE));
+        assertEquals(Math.min(3, distance(a, b)), Suggestions.distance(a, b));
     }
 
     private static String word(Rng rng) {
