@@ -11,7 +11,7 @@ public interface InputFile {
     /** The whole content. */
     byte[] bytes();
 
-    /** The whole content as text, from UTF-8, UTF-16 or Windows-1252. */
+    /** The whole content as text, from UTF-8, or from UTF-16 with a byte order mark. */
     String text();
 
     /** Gives the report a line on what was read from the file, and what was left out. */

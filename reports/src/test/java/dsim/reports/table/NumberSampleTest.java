@@ -224,8 +224,7 @@ class NumberSampleTest {
                     .toArray();
             values[1] = values[0]; // ascending lines such as 1,5 and 2,7 may be an index and a value
             String text = drawn(values, random);
-            Charset charset =
-                    Charset.forName(pick(random, "UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "windows-1252"));
+            Charset charset = Charset.forName(pick(random, "UTF-8", "UTF-16", "x-UTF-16LE-BOM"));
             String where = "seed " + seed + ":\n" + text;
 
             NumberSample sample = assertDoesNotThrow(() -> read(SavedText.decode(text.getBytes(charset)), null), where);

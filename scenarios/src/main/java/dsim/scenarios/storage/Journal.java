@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.process.ProgramVersion;
 import dsim.scenarios.program.process.RunState;
@@ -12,7 +13,6 @@ import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.run.seeds.SeedList;
-import dsim.scenarios.yaml.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -128,7 +128,7 @@ public final class Journal implements Closeable {
             throw new IOException("it has more than 1 GiB: remove it to start again");
         }
         String head = StoredJournal.head(build);
-        if (file.size() <= head.length() && head.startsWith(TextFile.decodeLenient(bytesAt(file, 0, head.length())))) {
+        if (file.size() <= head.length() && head.startsWith(SavedText.decodeLenient(bytesAt(file, 0, head.length())))) {
             return List.of(); // new, or killed while it wrote the first line
         }
         try {

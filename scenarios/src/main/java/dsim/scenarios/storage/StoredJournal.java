@@ -2,10 +2,10 @@ package dsim.scenarios.storage;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.reports.print.JsonPrinter;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.storage.migration.RecordMigration;
-import dsim.scenarios.yaml.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +60,7 @@ public record StoredJournal(Origin origin, List<String> lines) {
      * @throws BrokenRecordException if its first line is damaged
      */
     public static StoredJournal read(InputStream file) throws IOException, BrokenRecordException {
-        BufferedReader reader = TextFile.lenientReader(file);
+        BufferedReader reader = SavedText.lenientReader(file);
         Map<?, ?> head = Optional.ofNullable(reader.readLine())
                 .filter(StoredJournal::isIntact)
                 .flatMap(StoredJournal::object)

@@ -2,6 +2,7 @@ package dsim.scenarios.storage;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.RemovedChecks;
 import dsim.scenarios.run.RunResult;
@@ -10,7 +11,6 @@ import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.run.record.RunRecord;
 import dsim.scenarios.storage.migration.DefinitionMigration;
 import dsim.scenarios.storage.migration.RecordMigration;
-import dsim.scenarios.yaml.TextFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
      * @throws BrokenRecordException if it is not a record
      */
     public static StoredRecord parse(byte[] content) throws BrokenRecordException {
-        String text = TextFile.decodeLenient(content);
+        String text = SavedText.decodeLenient(content);
         Map<?, ?> fields = RecordMigration.record(JsonReader.object(text));
         return new StoredRecord(text, fields, Origin.parse(fields, FORMAT));
     }

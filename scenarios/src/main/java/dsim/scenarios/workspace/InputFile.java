@@ -2,6 +2,7 @@ package dsim.scenarios.workspace;
 
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Shorts;
+import dsim.reports.table.MalformedTextException;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.yaml.FileBytes;
 import java.io.ByteArrayInputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
@@ -128,10 +130,28 @@ public final class InputFile implements dsim.algorithm.InputFile {
      */
     @Override
     public String text() {
+        return text(SavedText::decode);
+    }
+
+    /** The content as {@link #text()} returns it, for a format that has encodings of its own. */
+    public String text(Function<byte[], String> decoder) {
+        return parsed(name, () -> decoded(name, unpacked(bytes()), decoder));
+    }
+
+    /**
+     * Decodes a file that has been read already.
+     *
+     * @throws UsageException if it is not valid text
+     */
+    public static String decoded(String name, byte[] bytes) {
+        return decoded(name, bytes, SavedText::decode);
+    }
+
+    private static String decoded(String name, byte[] bytes, Function<byte[], String> decoder) {
         try {
-            return parsed(name, () -> SavedText.decode(unpacked(bytes())));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("'" + name + "' is " + e.getMessage() + (sense.isEmpty() ? "" : "; " + sense));
+            return decoder.apply(bytes);
+        } catch (MalformedTextException e) {
+            throw new UsageException(name + ": " + e.getMessage());
         }
     }
 

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.testkit.Shell;
-import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -308,7 +308,7 @@ class SavedRunTest {
     @ParameterizedTest
     @ValueSource(strings = {"cristian-lab", "bitcoin-tampered-unvalidated"})
     void exportsAShippedScenarioWithItsComments(String name) throws IOException {
-        String shipped = TextFile.decodeLenient(
+        String shipped = SavedText.decodeLenient(
                 Shell.in(directory).console().algorithms().scenarios().read(name + ".yaml"));
 
         dsim("export " + name + " --format scenario --out mine.yaml");

@@ -83,7 +83,7 @@ class BlockFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void suspectsNoObfuscationInAText(Charset charset) {
         String hex = HexFormat.of().formatHex(FIRST);
 

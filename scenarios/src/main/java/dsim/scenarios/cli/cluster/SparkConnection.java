@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.cli.console.AlgorithmJars;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Endpoint;
@@ -14,7 +15,6 @@ import dsim.scenarios.run.cluster.ClusterException;
 import dsim.scenarios.run.cluster.SparkCluster;
 import dsim.scenarios.workspace.CodeFingerprint;
 import dsim.scenarios.workspace.UsageException;
-import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
@@ -147,7 +147,7 @@ public final class SparkConnection {
         Properties settings = new Properties();
         if (file.isPresent()) {
             try {
-                settings.load(new StringReader(TextFile.decodeLenient(Files.readAllBytes(file.get()))));
+                settings.load(new StringReader(SavedText.decode(Files.readAllBytes(file.get()))));
             } catch (IOException | IllegalArgumentException e) {
                 throw new UsageException("'" + file.get() + "' cannot be read: " + e.getMessage());
             }

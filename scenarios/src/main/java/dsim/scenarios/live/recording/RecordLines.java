@@ -1,9 +1,9 @@
 package dsim.scenarios.live.recording;
 
 import dsim.reports.print.JsonPrinter;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.record.JsonReader;
-import dsim.scenarios.yaml.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
@@ -70,7 +70,7 @@ final class RecordLines {
     /** The next line that is not blank, without what Git and editors add to it. */
     private Optional<String> line() throws BrokenRecordException, IOException {
         while (!lacksEnd) {
-            String line = TextFile.unmarked(rawLine()).strip();
+            String line = SavedText.unmarked(rawLine()).strip();
             if (!line.isEmpty()) {
                 hash.add(line);
                 lastNumber = number;

@@ -6,16 +6,21 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
 import dsim.node.Behaviour;
+import dsim.reports.table.MalformedTextException;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.SimpleJavaFileObject;
 
-/** A source file, decoded like a table. Up to edition 3, its text is UTF-8, or else ISO 8859-1. */
+/**
+ * A source file in UTF-8, in UTF-16 with a byte order mark, or else in Windows-1252, which stored runs need. Up to
+ * edition 3, its text is UTF-8, or else ISO 8859-1.
+ */
 final class JavaSourceFile extends SimpleJavaFileObject {
 
     private static final Pattern COMMENT = Pattern.compile("//.*|(?s)/\\*.*?\\*/");
@@ -32,14 +37,15 @@ final class JavaSourceFile extends SimpleJavaFileObject {
     }
 
     private static String decode(byte[] bytes, Edition edition) {
-        try {
-            if (edition.has(Behaviour.DETECTED_SOURCE_ENCODING)) {
-                return SavedText.decode(bytes);
-            }
-        } catch (IllegalArgumentException notText) {
-            // the compiler names the file, if the program needs it
+        if (!edition.has(Behaviour.DETECTED_SOURCE_ENCODING)) {
+            return SavedText.unmarked(new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : ISO_8859_1));
         }
-        return new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : ISO_8859_1).replaceFirst("^\uFEFF", "");
+        try {
+            return SavedText.decode(bytes);
+        } catch (MalformedTextException e) { // if it is no source at all, the compiler names the file
+            return SavedText.unmarked(
+                    new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : Charset.forName("windows-1252")));
+        }
     }
 
     static boolean isSource(String name) {

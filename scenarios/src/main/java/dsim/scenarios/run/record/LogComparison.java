@@ -3,9 +3,9 @@ package dsim.scenarios.run.record;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.run.record.Replay.Difference;
 import dsim.scenarios.run.text.EventText;
-import dsim.scenarios.yaml.TextFile;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.io.BufferedReader;
@@ -88,7 +88,7 @@ public final class LogComparison implements TraceSink, Closeable {
             while (line != null && line.isBlank()) {
                 line = log.readLine();
             }
-            return Optional.ofNullable(line).map(TextFile::unmarked).map(String::strip);
+            return Optional.ofNullable(line).map(SavedText::unmarked).map(String::strip);
         } catch (IOException e) {
             broken = e;
             return Optional.empty();

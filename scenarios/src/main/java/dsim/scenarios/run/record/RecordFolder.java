@@ -2,7 +2,7 @@ package dsim.scenarios.run.record;
 
 import com.google.common.collect.Iterators;
 import com.google.common.io.MoreFiles;
-import dsim.scenarios.yaml.TextFile;
+import dsim.reports.table.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -102,7 +102,7 @@ public final class RecordFolder {
      * The lines that do not depend on the duration of the run, without the changes that Git and editors make to a text.
      */
     private static Iterator<String> timeless(Stream<String> record) {
-        return record.map(line -> TextFile.unmarked(line).strip())
+        return record.map(line -> SavedText.unmarked(line).strip())
                 .filter(line -> !line.isEmpty() && !TIMED_FIELD.matcher(line).matches())
                 .iterator();
     }

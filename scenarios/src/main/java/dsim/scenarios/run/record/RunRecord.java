@@ -7,9 +7,9 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableLongArray;
 import dsim.reports.print.JsonPrinter;
+import dsim.reports.table.SavedText;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.report.RunReport;
-import dsim.scenarios.yaml.TextFile;
 import dsim.trace.Digest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -141,7 +141,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
      * lines.
      */
     static String asWritten(String text) {
-        return TextFile.unmarked(text)
+        return SavedText.unmarked(text)
                 .strip()
                 .lines()
                 .map(String::stripTrailing)
@@ -160,7 +160,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
      * @throws BrokenRecordException if it is incomplete or inconsistent
      */
     public static RunRecord parse(String text) throws BrokenRecordException {
-        Map<?, ?> root = JsonReader.object(TextFile.unmarked(text));
+        Map<?, ?> root = JsonReader.object(SavedText.unmarked(text));
         String digest = JsonReader.text(root, "digest");
         if (!digest.matches("[0-9a-f]{32}")) {
             throw new BrokenRecordException("a digest must have 32 hexadecimal digits, not '" + digest + "'");

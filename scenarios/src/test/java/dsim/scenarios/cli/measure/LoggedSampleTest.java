@@ -246,7 +246,14 @@ class LoggedSampleTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"<graphml><graph><edge source='a'", "PK\3\4", "graph G { a -- ", "<?xml?><a/>", "nodedef>a", ""})
+            strings = {
+                "<graphml><graph><edge source='a'",
+                "PK\3\4\24\0",
+                "graph G { a -- ",
+                "<?xml?><a/>",
+                "nodedef>a",
+                ""
+            })
     void advisesNoPatternIfTheCauseIsAnother(String text) throws IOException {
         Shell.Said said = powerlaw(text, "");
 
