@@ -2,7 +2,17 @@ package dsim.document;
 
 /** A part of a report. */
 public sealed interface Section
-        permits Answer, Facts, Paragraphs, Listing, Table, Chart, Timeline, SpaceTime, RingDiagram, GraphDiagram, Hint {
+        permits Answer,
+                Facts,
+                Paragraphs,
+                Listing,
+                Table,
+                Chart,
+                Timeline,
+                SpaceTime,
+                RingDiagram,
+                GraphDiagram,
+                ArrowDiagram {
 
     /**
      * The name of this section in JSON, unique within the report and stable across versions, such as {@code checks}.

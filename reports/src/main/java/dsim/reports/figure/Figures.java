@@ -1,20 +1,18 @@
 package dsim.reports.figure;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
+import dsim.document.ArrowDiagram;
 import dsim.document.Chart;
 import dsim.document.Document;
 import dsim.document.GraphDiagram;
-import dsim.document.Hint;
 import dsim.document.RingDiagram;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Timeline;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Chooses and names the figures of a report. */
 public final class Figures {
@@ -31,11 +29,8 @@ public final class Figures {
 
     /** The sections that can be drawn. The first is the main figure. */
     public static ImmutableList<Section> of(Document report) {
-        List<Section> sections = new ArrayList<>();
-        Iterables.filter(report.sections(), Hint.MainFigures.class).forEach(main -> sections.addAll(main.sections()));
-        sections.addAll(report.sections());
-        return sections.stream()
-                .filter(section -> section instanceof Hint.Arrows || isFigure(section))
+        return Stream.concat(report.presentation().mainFigures().stream(), report.sections().stream())
+                .filter(section -> section instanceof ArrowDiagram || isFigure(section))
                 .distinct()
                 .collect(ImmutableList.toImmutableList());
     }

@@ -2,7 +2,6 @@ package dsim.reports.print;
 
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Hint;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -29,12 +28,9 @@ final class Headline {
 
     /** The verdict as people read it. */
     static String verdict(Document document) {
-        for (Section section : document.sections()) {
-            if (section instanceof Hint.VerdictWord hint && hint.status() == document.status()) {
-                return hint.word();
-            }
-        }
-        return document.status().toString();
+        return document.presentation()
+                .verdictWords()
+                .getOrDefault(document.status(), document.status().toString());
     }
 
     private static Stream<Facts.Fact> facts(Document document) {

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import dsim.document.Hint.Arrow;
-import dsim.document.Hint.Arrow.Fate;
-import dsim.document.Hint.Arrows;
-import dsim.document.Hint.Outage;
+import dsim.document.ArrowDiagram;
+import dsim.document.ArrowDiagram.Arrow;
+import dsim.document.ArrowDiagram.Arrow.Fate;
+import dsim.document.ArrowDiagram.Outage;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -27,7 +27,7 @@ class ArrowPainterTest {
     private static final long SECOND = 1_000_000_000;
 
     private static Document drawn(List<Outage> outages, Arrow... arrows) throws Exception {
-        return ChartTest.parsed(Drawing.file(new Arrows(
+        return ChartTest.parsed(Drawing.file(new ArrowDiagram(
                 "T", ImmutableList.of("a", "b"), ImmutableList.copyOf(arrows), ImmutableList.copyOf(outages))));
     }
 

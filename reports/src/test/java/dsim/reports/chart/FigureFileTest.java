@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.document.Answer;
+import dsim.document.ArrowDiagram;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.GraphDiagram;
-import dsim.document.Hint;
 import dsim.document.RingDiagram;
 import dsim.document.Section;
 import dsim.document.Series;
@@ -84,10 +84,11 @@ class FigureFileTest {
                         ImmutableList.of(1, 0),
                         "lookup"),
                 star(List.of("a", "b")),
-                new Hint.Arrows(
+                new ArrowDiagram(
                         MARKUP,
                         ImmutableList.of("a", "b"),
-                        ImmutableList.of(new Hint.Arrow("Ping", "a", "b", 0, 1, Hint.Arrow.Fate.ARRIVED)),
+                        ImmutableList.of(
+                                new ArrowDiagram.Arrow("Ping", "a", "b", 0, 1, ArrowDiagram.Arrow.Fate.ARRIVED)),
                         ImmutableList.of()));
     }
 

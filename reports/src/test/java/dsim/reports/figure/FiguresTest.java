@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.document.Answer;
+import dsim.document.ArrowDiagram;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Document;
 import dsim.document.GraphDiagram;
-import dsim.document.Hint;
 import dsim.document.RingDiagram;
 import dsim.document.Section;
 import dsim.document.Series;
@@ -72,11 +72,14 @@ class FiguresTest {
 
     @Test
     void beginWithTheMainFiguresAndRepeatNone() {
-        Section arrows = new Hint.Arrows("arrows", ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
+        Section arrows = new ArrowDiagram("arrows", ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
+
+        Document report = Document.of("", Status.NONE, "", List.of(ring("first"), ring("second")))
+                .presented(plain -> plain.withMainFigures(List.of(ring("second"), arrows)));
 
         assertEquals(
                 List.of("second", "arrows", "first"),
-                titles(ring("first"), ring("second"), new Hint.MainFigures(ImmutableList.of(ring("second"), arrows))));
+                Figures.of(report).stream().map(Section::title).toList());
     }
 
     @ParameterizedTest

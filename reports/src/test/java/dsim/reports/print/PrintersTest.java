@@ -13,9 +13,9 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
-import dsim.document.Hint;
 import dsim.document.Listing;
 import dsim.document.Paragraphs;
+import dsim.document.Presentation;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Status;
@@ -333,12 +333,13 @@ class PrintersTest {
     }
 
     @Test
-    void wordTheVerdictByAHintAndNotByAKey() {
+    void wordTheVerdictByThePresentationAndNotByAKey() {
         Document report =
                 Document.of("Class", Status.VACUOUS, "why", List.of(Facts.topLevel(Facts.fact("studentGroups", 3))));
-        Document hinted = report.with(new Hint.VerdictWord(Status.VACUOUS, "open"));
+        Document hinted = report.presented(plain -> plain.withVerdictWord(Status.VACUOUS, "open"));
 
-        assertTrue(TextPrinter.print(report.with(Hint.VerdictWord.NO_RESULT)).contains("VACUOUS"));
+        assertTrue(TextPrinter.print(report.presented(Presentation::withAnsweringPartner))
+                .contains("VACUOUS"));
         assertTrue(TextPrinter.print(hinted).contains("OPEN"));
         assertEquals(JsonPrinter.object(report), JsonPrinter.object(hinted));
     }

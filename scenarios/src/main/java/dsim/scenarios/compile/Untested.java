@@ -250,6 +250,6 @@ public record Untested(
         }
         String summary = (report.summary().isEmpty() ? "" : report.summary() + "; ")
                 + Numbers.counted(checks().size(), "check") + " not tested";
-        return new Document(report.title(), report.status(), summary, report.sections(), report.data(), report.next());
+        return report.withVerdict(report.status(), summary);
     }
 }

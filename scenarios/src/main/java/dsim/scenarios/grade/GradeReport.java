@@ -10,9 +10,9 @@ import dsim.document.Answer;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.Presentation;
 import dsim.document.Section;
 import dsim.document.Status;
 import dsim.document.Table;
@@ -41,8 +41,6 @@ import java.util.stream.Stream;
  */
 public record GradeReport(
         String scenario, ImmutableList<Seed> seeds, ImmutableList<Variation> leftOut, ImmutableList<Duty> duties) {
-
-    private static final Hint OPEN_IF_VACUOUS = new Hint.VerdictWord(Status.VACUOUS, "open");
 
     /**
      * Creates the reports.
@@ -94,20 +92,20 @@ public record GradeReport(
             sections.add(varied(marks));
         }
         sections.add(answer(marks, ofPoints));
-        sections.add(OPEN_IF_VACUOUS);
         return new Document(
-                "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
-                status(results, marks.size() < students),
-                passed + " of " + Numbers.counted(results.size(), "student") + " passed"
-                        + (open > 0 ? ", " + open + " open" : "")
-                        + (absent > 0 ? "; " + absent + " more without a folder" : "")
-                        + (marks.size() < students
-                                ? "; interrupted before the other " + (students - marks.size())
-                                : ""),
-                ImmutableList.copyOf(sections),
-                Optional.of(DistinctNames.ofColumns(
-                        withCells(points.addTo(data(marks)), marks).build())),
-                ImmutableList.of());
+                        "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
+                        status(results, marks.size() < students),
+                        passed + " of " + Numbers.counted(results.size(), "student") + " passed"
+                                + (open > 0 ? ", " + open + " open" : "")
+                                + (absent > 0 ? "; " + absent + " more without a folder" : "")
+                                + (marks.size() < students
+                                        ? "; interrupted before the other " + (students - marks.size())
+                                        : ""),
+                        ImmutableList.copyOf(sections),
+                        Optional.of(DistinctNames.ofColumns(
+                                withCells(points.addTo(data(marks)), marks).build())),
+                        ImmutableList.of())
+                .presented(GradeReport::openIfVacuous);
     }
 
     private static String groups(List<Mark> marks, Function<Submission, ImmutableSet<String>> some) {
@@ -319,18 +317,22 @@ public record GradeReport(
             sections.add(varied(List.of(mark)));
         }
         sections.addAll(failure);
-        sections.add(OPEN_IF_VACUOUS);
         String why = why(mark);
         return Document.of(
-                mark.submission().student() + ": " + scenario,
-                status(List.of(mark.result()), false),
-                (duties.isEmpty() ? "" : score + "; ")
-                        + switch (mark.result()) {
-                            case PASSED ->
-                                "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
-                                        + (why.isEmpty() ? "" : ", but a program " + why);
-                            case OPEN, FAILED -> why;
-                        },
-                sections);
+                        mark.submission().student() + ": " + scenario,
+                        status(List.of(mark.result()), false),
+                        (duties.isEmpty() ? "" : score + "; ")
+                                + switch (mark.result()) {
+                                    case PASSED ->
+                                        "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
+                                                + (why.isEmpty() ? "" : ", but a program " + why);
+                                    case OPEN, FAILED -> why;
+                                },
+                        sections)
+                .presented(GradeReport::openIfVacuous);
+    }
+
+    private static Presentation openIfVacuous(Presentation plain) {
+        return plain.withVerdictWord(Status.VACUOUS, "open");
     }
 }

@@ -198,12 +198,6 @@ public final class ReplayReport {
 
     /** Gives a report the verdict of the recorded run, worded so that nobody takes a failed run for a failed replay. */
     public static Document withVerdictOfRun(Document report, String summary) {
-        return new Document(
-                report.title(),
-                report.status(),
-                "the recorded run: " + summary,
-                report.sections(),
-                report.data(),
-                report.next());
+        return report.withVerdict(report.status(), "the recorded run: " + summary);
     }
 }

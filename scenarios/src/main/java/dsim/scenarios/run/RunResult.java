@@ -11,6 +11,7 @@ import dsim.fault.FaultReport;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.Duty;
+import dsim.scenarios.program.check.FinishedElection;
 import dsim.scenarios.run.judge.Ending;
 import dsim.scenarios.run.trail.Causes;
 import dsim.scenarios.run.trail.Trail;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * @param thrown the exception of an actor that ended the run
  * @param ending how the run has ended
  * @param plannedFaults the number of faults that the scenario lists; the later faults were drawn from the seed
+ * @param finishedElection the election of the programs, if they have all exited in agreement
  * @param duties the duties that the checkers of programs have judged
  * @param causes the causes of a failed or vacuous run, if dsim has searched for them
  * @param trail the events that led to the first failure; empty if the run has not failed, or was not explained
@@ -57,6 +59,7 @@ public record RunResult(
         Optional<Throwable> thrown,
         Ending ending,
         int plannedFaults,
+        Optional<FinishedElection> finishedElection,
         ImmutableList<Duty> duties,
         Optional<Causes> causes,
         ImmutableList<Trail.Row> trail) {
@@ -191,6 +194,7 @@ public record RunResult(
                     original.thrown,
                     original.ending,
                     plannedFaults,
+                    original.finishedElection,
                     duties,
                     causes,
                     trail);

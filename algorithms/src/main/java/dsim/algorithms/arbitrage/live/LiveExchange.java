@@ -111,4 +111,9 @@ public final class LiveExchange implements AdvisingObserver {
     public ImmutableList<Section> sections() {
         return opportunities.sections();
     }
+
+    @Override
+    public ImmutableList<FoundNumber> foundNumbers() {
+        return opportunities.foundNumbers();
+    }
 }

@@ -11,9 +11,9 @@ import dsim.document.Chart;
 import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.Presentation.Wish;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Status;
@@ -83,16 +83,14 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 Facts.topLevel(new Facts.Fact("starter", "", starterWord())),
                 notes(bySize),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
-        if (!hasRoomForCommand()) {
-            sections.add(new Hint.NextOnlyInDetails());
-        }
-        return new Document(
+        Document report = new Document(
                 "Elections under loss: the " + starterWord() + " live node starts",
                 Status.NONE,
                 "",
                 sections.build(),
                 Optional.of(data()),
                 ImmutableList.of());
+        return hasRoomForCommand() ? report : report.presented(plain -> plain.with(Wish.NEXT_ONLY_IN_DETAILS));
     }
 
     private boolean hasRoomForCommand() {

@@ -80,7 +80,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
                 .filter(peer -> dead.size() <= Deaths.DEATHS_TOLD && staysListed(peer))
                 .map(this::story)
                 .toList();
-        return problems.isEmpty() ? answer : answer.showing(Emphasis.PROBLEM.on(problems));
+        return problems.isEmpty() ? answer : answer.with(Emphasis.PROBLEM, problems);
     }
 
     /** Whether a running seed still lists a dead peer. */

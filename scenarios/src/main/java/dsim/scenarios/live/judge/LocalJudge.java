@@ -191,6 +191,7 @@ final class LocalJudge implements TraceSink {
                 counted.thrown(),
                 counted.ending(),
                 counted.plannedFaults(),
+                Optional.empty(),
                 counted.duties(),
                 counted.causes(),
                 counted.trail());

@@ -229,7 +229,7 @@ public record LivePlan(
         }
         String summary = report.summary() + "; the planned " + String.join(" and ", kinds)
                 + (kinds.size() == 1 ? " was" : " were") + " left out";
-        return new Document(report.title(), report.status(), summary, report.sections(), report.data(), report.next());
+        return report.withVerdict(report.status(), summary);
     }
 
     /** Reads an address in a recording. */

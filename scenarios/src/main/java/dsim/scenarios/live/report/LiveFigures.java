@@ -1,9 +1,7 @@
 package dsim.scenarios.live.report;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.document.Document;
-import dsim.document.Hint;
 import dsim.reports.figure.Figures;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
@@ -25,7 +23,7 @@ public final class LiveFigures {
     public Document addTo(Document report, RunResult run) {
         Document drawn =
                 new RunReport(run).in(RunReport.World.LIVE).charts(timeline).document();
-        return report.with(
-                new Hint.MainFigures(ImmutableList.copyOf(Iterables.concat(Figures.of(report), Figures.of(drawn)))));
+        return report.presented(
+                plain -> plain.withMainFigures(Iterables.concat(Figures.of(report), Figures.of(drawn))));
     }
 }

@@ -11,7 +11,6 @@ import dsim.document.Answer;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
@@ -107,6 +106,7 @@ public final class LiveRunReport {
         Optional<Document> own = ownReport(progress);
         Document ofRun = runReport()
                 .sections(own.isPresent() ? ImmutableList.of() : observer.sections())
+                .findingsOf(observer)
                 .diagram(diagram)
                 .wallMillis(wallMillis)
                 .document();
@@ -127,7 +127,7 @@ public final class LiveRunReport {
                             NotApplied.in(plan, result.run().scenario(), plan.isAsPlanned() && !predatesOffsets));
         }
         if (hasUsersChecks && UntestedChecks.hasTestedNothing(result.run())) {
-            report = report.with(new Hint.VerdictWord(Status.PASS, "done"));
+            report = report.presented(plain -> plain.withVerdictWord(Status.PASS, "done"));
         }
         report = withUnread(report);
         return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
@@ -171,7 +171,6 @@ public final class LiveRunReport {
         sections.addAll(Iterables.filter(ofRun.sections(), SpaceTime.class))
                 .addAll(answering(own).sections());
         ofRun.sections().stream()
-                .filter(section -> !(section instanceof Hint.MainFigures)) // the command's own figures come first
                 .filter(section ->
                         !(section instanceof Answer || section instanceof SpaceTime || taken.contains(section.key())))
                 .forEach(sections::add);
@@ -182,7 +181,15 @@ public final class LiveRunReport {
                         () -> ImmutableMap.of("verdict", ofRun.status().toString(), "summary", ofRun.summary()))
                 .asSection());
 
-        return new Document(ofRun.title(), own.status(), own.summary(), sections.build(), ofRun.data(), own.next());
+        return new Document(
+                ofRun.title(),
+                own.status(),
+                own.summary(),
+                sections.build(),
+                ofRun.data(),
+                own.next(),
+                own.usageError(),
+                own.presentation());
     }
 
     /** An old or truncated recording has no findings about unread messages, but its events still count them. */
@@ -273,8 +280,7 @@ public final class LiveRunReport {
                         : "This answer covers only the recorded part of the run.");
         String summary = "no verdict, because the recording ends at "
                 + RunText.time(result.run().virtualNanos());
-        return new Document(
-                report.title(), Status.INCONCLUSIVE, summary, report.sections(), report.data(), report.next());
+        return report.withVerdict(Status.INCONCLUSIVE, summary);
     }
 
     /**

@@ -8,7 +8,6 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Emphasis;
 import dsim.document.Facts;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
@@ -237,23 +236,11 @@ public final class SavedComparison {
 
     private Document addTo(Document report) {
         ImmutableList<String> said = ImmutableList.copyOf(sentences);
-        Hint ending = new Hint.Closing(ImmutableList.<Section>builder()
-                .addAll(closing)
-                .add(new Paragraphs("", "", said))
-                .build());
-        return new Document(
-                report.title(),
-                report.status(),
-                report.summary(),
-                ImmutableList.<Section>builder()
-                        .add(
-                                new Answer(said, ImmutableList.of()),
-                                Emphasis.DETAIL.of(details.toArray(String[]::new)),
-                                ending)
-                        .addAll(report.sections())
-                        .addAll(sections)
-                        .build(),
-                report.data(),
-                ImmutableList.copyOf(Iterables.concat(next, report.next())));
+        List<Section> answers =
+                List.of(new Answer(said, ImmutableList.of()), Emphasis.DETAIL.of(details.toArray(String[]::new)));
+        return report.withSections(Iterables.concat(answers, report.sections(), sections))
+                .withNext(Iterables.concat(next, report.next()))
+                .presented(
+                        plain -> plain.withClosing(Iterables.concat(closing, List.of(new Paragraphs("", "", said)))));
     }
 }

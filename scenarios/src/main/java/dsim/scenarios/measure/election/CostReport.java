@@ -7,8 +7,8 @@ import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Document;
 import dsim.document.Facts;
-import dsim.document.Hint;
 import dsim.document.Numbers;
+import dsim.document.Presentation.Wish;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Status;
@@ -33,21 +33,17 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         if (rows.stream().allMatch(row -> row.finished().isEmpty())) {
             sections.add(answer.leadingWith(1), costs(""));
         } else {
-            sections.add(
-                    answer.showing(byType(Fold.NEVER)).leadingWith(1),
-                    new Hint.ChartFirst(),
-                    chart(),
-                    costs(""),
-                    byType(""));
+            sections.add(answer.showing(byType(Fold.NEVER)).leadingWith(1), chart(), costs(""), byType(""));
         }
         sections.add(Facts.topLevel(new Facts.Fact("afterCrash", "", experiment.crashesLeader())), sizes());
         return new Document(
-                "Cost of the election in " + name,
-                Status.NONE,
-                "",
-                sections.build(),
-                Optional.of(runs()),
-                ImmutableList.of());
+                        "Cost of the election in " + name,
+                        Status.NONE,
+                        "",
+                        sections.build(),
+                        Optional.of(runs()),
+                        ImmutableList.of())
+                .presented(plain -> plain.with(Wish.CHART_FIRST));
     }
 
     private CostAnswer wording() {

@@ -1,8 +1,8 @@
 package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
-import dsim.document.Hint.Arrow;
-import dsim.document.Hint.Arrow.Fate;
+import dsim.document.ArrowDiagram.Arrow;
+import dsim.document.ArrowDiagram.Arrow.Fate;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
 import java.util.LinkedHashMap;

@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import dsim.algorithm.advice.AdvisingObserver.FoundNumber;
 import dsim.check.ClientRequest;
 import dsim.check.Requests;
 import dsim.document.Column;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.document.Value;
@@ -123,7 +123,7 @@ final class ReportMetrics {
     }
 
     /** All metrics, and then the results of a live command, one value per row. */
-    Table data(Iterable<Hint.CsvResult> results) {
+    Table data(Iterable<FoundNumber> results) {
         Table.Builder table = Table.titled(
                 "",
                 "Metrics",

@@ -125,15 +125,13 @@ final class RunAnswer {
         List<String> details = new ArrayList<>(Answer.in(result.sections()).sentences());
         details.removeAll(Answer.in(FailureStory.in(result)).sentences());
         details.removeAll(Emphasis.PROBLEM.in(own));
-        if (!hasUsersAlgorithm()) {
-            evidence.add(Emphasis.DETAIL.on(details));
-        }
+        Answer shown = new Answer(ImmutableList.copyOf(sentences), ImmutableList.copyOf(evidence), own.emphases());
         String silence = first.atNanos() > result.virtualNanos()
                 ? "Nothing more can happen after " + story.time(result.virtualNanos())
                         + ": no message or timer is pending."
                 : "";
         return Answer.in(List.of(
-                new Answer(ImmutableList.copyOf(sentences), ImmutableList.copyOf(evidence)),
+                hasUsersAlgorithm() ? shown : shown.with(Emphasis.DETAIL, details),
                 new Answer(ClaimSentences.of(result), ImmutableList.of()),
                 laterFailures(first),
                 Answer.of(silence)));
@@ -161,8 +159,7 @@ final class RunAnswer {
                 .toArray(String[]::new));
         return result.scenario().hasPrograms()
                 ? later
-                : later.showing(
-                        Emphasis.DETAIL.on(later.sentences().stream().skip(1).toList()));
+                : later.with(Emphasis.DETAIL, later.sentences().stream().skip(1).toList());
     }
 
     /** Two metrics may have the same value by chance. */
@@ -186,10 +183,10 @@ final class RunAnswer {
         others.addAll(reasons);
         others.removeAll(sentences);
         sentences.addAll(others);
-        Answer answer = new Answer(ImmutableList.copyOf(sentences), results.evidence());
+        Answer answer = new Answer(ImmutableList.copyOf(sentences), results.evidence(), results.emphases());
         return result.outcome() == Status.PASS || isLive || result.scenario().hasPrograms() || hasUsersAlgorithm()
                 ? answer
-                : answer.showing(Emphasis.DETAIL.on(others));
+                : answer.with(Emphasis.DETAIL, others);
     }
 
     private String interruption() {
@@ -227,7 +224,7 @@ final class RunAnswer {
             sentences.add("Requests of clients: " + Requests.summary(result::requests) + ".");
         }
         return Answer.in(List.of(
-                new Answer(sentences.addAll(ofChecks).build(), evidence.build()),
+                new Answer(sentences.addAll(ofChecks).build(), evidence.build(), own.emphases()),
                 Emphasis.DETAIL.of(retransmissions().map(clause -> clause + ".").orElse(""))));
     }
 

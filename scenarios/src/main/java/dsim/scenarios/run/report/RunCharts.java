@@ -5,9 +5,9 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import dsim.actor.Address;
 import dsim.algorithm.MetricDefinition;
+import dsim.document.ArrowDiagram;
 import dsim.document.Axis;
 import dsim.document.Chart;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
@@ -88,19 +88,20 @@ final class RunCharts {
         return figures.addAll(sections()).build();
     }
 
-    private Hint.Arrows arrows() {
+    private ArrowDiagram arrows() {
         Set<String> names = new LinkedHashSet<>();
         lanes().forEach(node -> names.add(node.host()));
         observed.arrows().forEach(arrow -> names.addAll(List.of(arrow.from(), arrow.to())));
         Set<String> ordered = new LinkedHashSet<>();
         nodes().stream().map(Address::host).filter(names::contains).forEach(ordered::add);
         ordered.addAll(names);
-        ImmutableList<Hint.Outage> outages = observed.spans().stream()
+        ImmutableList<ArrowDiagram.Outage> outages = observed.spans().stream()
                 .filter(span -> names.contains(span.node().host()))
-                .map(span -> new Hint.Outage(
+                .map(span -> new ArrowDiagram.Outage(
                         span.node().host(), span.fromNanos(), Math.min(span.toNanos(), result.virtualNanos())))
                 .collect(ImmutableList.toImmutableList());
-        return new Hint.Arrows("Messages between the nodes", ImmutableList.copyOf(ordered), observed.arrows(), outages);
+        return new ArrowDiagram(
+                "Messages between the nodes", ImmutableList.copyOf(ordered), observed.arrows(), outages);
     }
 
     private Timeline timeline() {

@@ -3,6 +3,9 @@ package dsim.scenarios.run.report;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
+import dsim.algorithm.LiveObserver;
+import dsim.algorithm.advice.AdvisingObserver;
+import dsim.algorithm.advice.AdvisingObserver.FoundNumber;
 import dsim.check.Verdict;
 import dsim.document.Answer;
 import dsim.document.Chart;
@@ -10,9 +13,9 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
-import dsim.document.Hint;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.Presentation;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
 import dsim.document.Status;
@@ -46,6 +49,8 @@ public final class RunReport {
     private ImmutableList<Section> charts = ImmutableList.of();
     private ImmutableList<Section> figures = ImmutableList.of();
     private ImmutableList<Section> sections = ImmutableList.of();
+    private ImmutableList<FoundNumber> foundNumbers = ImmutableList.of();
+    private boolean hasEarlierResult;
     private Optional<SpaceTime> diagram = Optional.empty();
     private final List<Fact> facts = new ArrayList<>();
     private final List<String> warnings;
@@ -129,6 +134,15 @@ public final class RunReport {
         return this;
     }
 
+    /** Adds what the observer of a live command knows beside its sections. */
+    public RunReport findingsOf(LiveObserver observer) {
+        if (observer instanceof AdvisingObserver adviser) {
+            foundNumbers = adviser.foundNumbers();
+            hasEarlierResult = adviser.hasEarlierResult();
+        }
+        return this;
+    }
+
     /** Adds warnings about the scenario's files to the run's warnings. */
     public RunReport warnings(List<String> sentences) {
         warnings.addAll(0, sentences);
@@ -154,8 +168,17 @@ public final class RunReport {
                 verdict.status(),
                 verdict.summary(),
                 sectionsInOrder(metrics),
-                Optional.of(metrics.data(Iterables.filter(sections, Hint.CsvResult.class))),
-                ImmutableList.copyOf(next));
+                Optional.of(metrics.data(foundNumbers)),
+                ImmutableList.copyOf(next),
+                Optional.empty(),
+                presentation(metrics));
+    }
+
+    private Presentation presentation(ReportMetrics metrics) {
+        Presentation ofFigures =
+                Presentation.PLAIN.withMainFigures(Iterables.concat(result.sections(), sections, figures));
+        boolean hasUselessAnswer = unreachable.isPresent() && metrics.hasReceived() && !hasEarlierResult;
+        return hasUselessAnswer ? ofFigures.withAnsweringPartner() : ofFigures;
     }
 
     private ImmutableList<Section> sectionsInOrder(ReportMetrics metrics) {
@@ -172,14 +195,13 @@ public final class RunReport {
                 .addAll(own.details())
                 .add(metrics.facts(), checks.judged())
                 .addAll(Iterables.filter(charts, Chart.class))
-                .addAll(remarks(metrics))
-                .add(new Hint.MainFigures(ImmutableList.copyOf(Iterables.concat(result.sections(), sections, figures))))
+                .addAll(remarks())
                 .add(footer(metrics), withNeededWarnings(Answer.in(List.of(answer(), chosenEnd()))))
                 .build();
     }
 
-    /** The theory, the warnings, and the hint that a peer has answered without giving a result. */
-    private List<Section> remarks(ReportMetrics metrics) {
+    /** The theory and the warnings. */
+    private List<Section> remarks() {
         List<Section> remarks = new ArrayList<>();
         if (world == World.SIMULATED) {
             remarks.add(new Paragraphs("theory", "Theory", result.theory()));
@@ -187,9 +209,7 @@ public final class RunReport {
         if (showsWarnings()) {
             remarks.add(new Paragraphs("warnings", "Warnings", ImmutableList.copyOf(warnings)));
         }
-        if (unreachable.isPresent() && metrics.hasReceived() && !hasEarlierResult()) {
-            remarks.add(Hint.VerdictWord.NO_RESULT);
-        }
+
         return remarks;
     }
 
@@ -209,7 +229,7 @@ public final class RunReport {
     /** The sections that a command has added are its result, unless they contain an answer. */
     Answer answer() {
         if (unreachable.isPresent()) {
-            return hasEarlierResult() ? Answer.in(sections) : Answer.of();
+            return hasEarlierResult ? Answer.in(sections) : Answer.of();
         }
         boolean showsQuestion = !scenario.question().isEmpty()
                 && Changes.in(overrides).heading().isEmpty();
@@ -236,10 +256,6 @@ public final class RunReport {
                         ? "--until ends the run at " + RunText.time(result.virtualNanos())
                                 + ", whether or not the nodes have finished."
                         : "");
-    }
-
-    private boolean hasEarlierResult() {
-        return sections.contains(new Hint.EarlierResult());
     }
 
     private static boolean isShown(Section section) {

@@ -4,13 +4,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import dsim.actor.Address;
-import dsim.document.Hint.FinishedElection;
 import dsim.document.Numbers;
 import dsim.fault.FaultReport;
+import dsim.scenarios.program.check.FinishedElection;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.text.FaultText;
@@ -65,7 +64,7 @@ final class RunStory {
         this.result = result;
         this.text = new FaultText(result.scenario());
         this.finishedElections =
-                Maps.uniqueIndex(Iterables.filter(result.sections(), FinishedElection.class), FinishedElection::role);
+                Maps.uniqueIndex(result.finishedElection().stream().toList(), FinishedElection::role);
         List<FaultReport.Line> lines = result.ledger().lines();
 
         for (int i = 0; i < lines.size(); i++) {

@@ -3,7 +3,7 @@ package dsim.scenarios.run.report;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
-import dsim.document.Hint.Arrow;
+import dsim.document.ArrowDiagram.Arrow;
 import dsim.scenarios.run.NodeSpan;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;

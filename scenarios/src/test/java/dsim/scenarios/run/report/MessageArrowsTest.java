@@ -3,8 +3,8 @@ package dsim.scenarios.run.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.actor.Address;
-import dsim.document.Hint.Arrow;
-import dsim.document.Hint.Arrow.Fate;
+import dsim.document.ArrowDiagram.Arrow;
+import dsim.document.ArrowDiagram.Arrow.Fate;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
 import java.util.List;

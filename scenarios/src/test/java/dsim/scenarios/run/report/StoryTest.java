@@ -224,6 +224,7 @@ class StoryTest {
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),
+                run.finishedElection(),
                 run.duties(),
                 run.causes(),
                 run.trail());

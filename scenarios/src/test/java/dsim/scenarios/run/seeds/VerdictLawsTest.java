@@ -334,6 +334,7 @@ class VerdictLawsTest {
                 run.thrown(),
                 run.ending(),
                 run.plannedFaults(),
+                run.finishedElection(),
                 run.duties(),
                 run.causes(),
                 run.trail());
