@@ -37,7 +37,7 @@ public record Facts(String key, String title, ImmutableList<Fact> facts) impleme
         return topLevel(ImmutableList.copyOf(facts));
     }
 
-    /** Internal: a list of facts without a heading. */
+    /** A list of facts without a heading. */
     public static Facts topLevel(List<Fact> facts) {
         return new Facts("", "", ImmutableList.copyOf(facts));
     }
