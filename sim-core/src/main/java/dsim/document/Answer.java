@@ -60,7 +60,7 @@ public record Answer(
                 emphases);
     }
 
-    /** This answer with an emphasis on some of its sentences. */
+    /** This answer with an emphasis on some of its sentences. Internal: may change in any release. */
     public Answer with(Emphasis emphasis, List<String> emphasized) {
         return new Answer(
                 sentences,

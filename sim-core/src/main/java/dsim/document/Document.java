@@ -84,7 +84,7 @@ public record Document(
                 title, status, summary, sections, data, ImmutableList.copyOf(commands), usageError, presentation);
     }
 
-    /** This report with a changed presentation. */
+    /** This report with a changed presentation. Internal: may change in any release. */
     public Document presented(UnaryOperator<Presentation> change) {
         return new Document(title, status, summary, sections, data, next, usageError, change.apply(presentation));
     }

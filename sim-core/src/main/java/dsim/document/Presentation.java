@@ -30,6 +30,8 @@ public record Presentation(
     public enum Wish {
         /** A page shows the first chart above the answer. */
         CHART_FIRST,
+        /** The short answer keeps all rows of its tables, because the user has asked for each row. */
+        ALL_ROWS,
         /** The short answer fills the screen, so only the whole report shows the next commands. */
         NEXT_ONLY_IN_DETAILS,
         /** The user has asked for the page, so the short answer does not offer it. */

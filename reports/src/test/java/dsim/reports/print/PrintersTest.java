@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.document.Answer;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Column;
@@ -330,6 +331,24 @@ class PrintersTest {
 
         assertEquals(
                 Map.of("title", "Trial", "verdict", "fail", "verdictSection", List.of(Map.of("vote", "yes"))), json);
+    }
+
+    @Test
+    void keepThePresentationWhenAReportIsChanged() {
+        Table rows = Table.of("", "", IntStream.range(100, 130).boxed().toList())
+                .numbers("", "n", n -> n)
+                .build();
+        Document plain =
+                Document.of("Study", Status.PASS, "", List.of(Answer.of("Done.").showing(rows)));
+        TextStyle brief = new TextStyle(80, true, false);
+
+        Document changed = plain.presented(it -> it.with(Presentation.Wish.ALL_ROWS))
+                .withVerdict(Status.INCONCLUSIVE, "interrupted")
+                .withNext(List.of())
+                .with(Answer.of("More."));
+
+        assertFalse(TextPrinter.print(plain, brief).contains("115"));
+        assertTrue(TextPrinter.print(changed, brief).contains("115"));
     }
 
     @Test

@@ -22,6 +22,8 @@ import java.util.Optional;
 /**
  * The result of a simulated or live run that has ended.
  *
+ * <p>Internal: the components from {@code ending} on may change in any release.
+ *
  * @param scenario the scenario
  * @param outcome passed, failed or vacuous
  * @param digest the digest of all events, as 32 hexadecimal digits
@@ -117,7 +119,10 @@ public record RunResult(
         return withVerdicts(Status.VACUOUS, Iterables.concat(verdicts, ImmutableList.copyOf(reasons)));
     }
 
-    /** This result with the drawn faults counted as planned, so that its story lists all faults. */
+    /**
+     * This result with the drawn faults counted as planned, so that its story lists all faults. Internal: may change in
+     * any release.
+     */
     public RunResult withAllFaultsPlanned() {
         Copy copy = new Copy(this);
         copy.plannedFaults = ledger.lines().size();

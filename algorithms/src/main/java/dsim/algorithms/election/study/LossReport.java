@@ -20,7 +20,6 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.document.Value.Estimate;
-import dsim.reports.wording.Fold;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -84,12 +83,13 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
                 notes(bySize),
                 new Answer(conclusions, evidence.build()).leadingWith(conclusions.size()));
         Document report = new Document(
-                "Elections under loss: the " + starterWord() + " live node starts",
-                Status.NONE,
-                "",
-                sections.build(),
-                Optional.of(data()),
-                ImmutableList.of());
+                        "Elections under loss: the " + starterWord() + " live node starts",
+                        Status.NONE,
+                        "",
+                        sections.build(),
+                        Optional.of(data()),
+                        ImmutableList.of())
+                .presented(plain -> plain.with(Wish.ALL_ROWS));
         return hasRoomForCommand() ? report : report.presented(plain -> plain.with(Wish.NEXT_ONLY_IN_DETAILS));
     }
 
@@ -213,7 +213,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     /** Both sides of the trade in 80 columns, which leave room for only one interval. */
     private Table summary(List<LossResult> ofSize) {
-        return rows(Fold.NEVER, title(ofSize, "the first agreement, then the whole " + WHOLE_RUN), ofSize)
+        return rows(title(ofSize, "the first agreement, then the whole " + WHOLE_RUN), ofSize)
                 .numbers("", "reached", result -> percent(result.agreement().mean()) + " %")
                 .numbers(
                         "",
@@ -229,7 +229,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private Table firstAgreement(List<LossResult> ofSize) {
-        return rows("", title(ofSize, "until the first agreement"), ofSize)
+        return rows(title(ofSize, "until the first agreement"), ofSize)
                 .with(Column.numbers("", "reached", "%"), result -> cell(result.agreement(), LossReport::percent))
                 .numbers("", "messages", result -> cell(result.messages(), LossReport::count))
                 .numbers("", "median time", LossReport::median)
@@ -237,7 +237,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private Table wholeRun(List<LossResult> ofSize) {
-        return rows("", title(ofSize, "the whole " + WHOLE_RUN), ofSize)
+        return rows(title(ofSize, "the whole " + WHOLE_RUN), ofSize)
                 .with(Column.numbers("", "time agreed", "%"), result -> cell(result.timeAgreed(), LossReport::percent))
                 .numbers("", "messages", result -> cell(result.totalMessages(), LossReport::count))
                 .build();
@@ -263,8 +263,8 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         return Value.of(millis < 1000 ? Numbers.fixed(millis, 0) + " ms" : Numbers.fixed(millis / 1000, 1) + " s");
     }
 
-    private static Table.Columns<LossResult> rows(String key, String title, List<LossResult> ofSize) {
-        return Table.of(key, title, ofSize)
+    private static Table.Columns<LossResult> rows(String title, List<LossResult> ofSize) {
+        return Table.of("", title, ofSize)
                 .leading(2)
                 .numbers("", "loss", result -> result.trial().lossText())
                 .words("", "algorithm", LossResult::name);
@@ -288,8 +288,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private static Table messagesByKind(List<LossResult> ofSize) {
-        return withKinds(rows(
-                        "", nodes(ofSize) + ": mean number of messages until the first agreement, by kind", ofSize))
+        return withKinds(rows(nodes(ofSize) + ": mean number of messages until the first agreement, by kind", ofSize))
                 .build();
     }
 

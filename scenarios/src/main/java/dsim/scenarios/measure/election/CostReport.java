@@ -15,7 +15,6 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.reports.stats.Summary;
-import dsim.reports.wording.Fold;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -28,12 +27,12 @@ import java.util.function.ToDoubleFunction;
 record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     Document document() {
-        Answer answer = wording().answer().showing(costs(Fold.NEVER));
+        Answer answer = wording().answer().showing(costs());
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (rows.stream().allMatch(row -> row.finished().isEmpty())) {
-            sections.add(answer.leadingWith(1), costs(""));
+            sections.add(answer.leadingWith(1), costs());
         } else {
-            sections.add(answer.showing(byType(Fold.NEVER)).leadingWith(1), chart(), costs(""), byType(""));
+            sections.add(answer.showing(byType()).leadingWith(1), chart(), costs(), byType());
         }
         sections.add(Facts.topLevel(new Facts.Fact("afterCrash", "", experiment.crashesLeader())), sizes());
         return new Document(
@@ -43,7 +42,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         sections.build(),
                         Optional.of(runs()),
                         ImmutableList.of())
-                .presented(plain -> plain.with(Wish.CHART_FIRST));
+                .presented(plain -> plain.with(Wish.CHART_FIRST).with(Wish.ALL_ROWS));
     }
 
     private CostAnswer wording() {
@@ -62,17 +61,16 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 .toList();
     }
 
-    private Table.Columns<CostRow> table(String key, String title) {
-        Table.Columns<CostRow> table = Table.of(key, title, rows);
+    private Table.Columns<CostRow> table(String title) {
+        Table.Columns<CostRow> table = Table.of("", title, rows);
         if (rows.get(0).setup().loss().isPresent()) {
             table.numbers("", "loss", row -> row.setup().lossText()).leading(2);
         }
         return table.numbers("", "live nodes", CostRow::size);
     }
 
-    private Table costs(String key) {
-        Table.Columns<CostRow> table = table(
-                        key, "Messages and time to agreement, as medians of the finished elections")
+    private Table costs() {
+        Table.Columns<CostRow> table = table("Messages and time to agreement, as medians of the finished elections")
                 .numbers(
                         "",
                         "finished",
@@ -92,8 +90,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         return table.build();
     }
 
-    private Table byType(String key) {
-        Table.Columns<CostRow> table = table(key, "Median messages of each type");
+    private Table byType() {
+        Table.Columns<CostRow> table = table("Median messages of each type");
         Set<String> types = new LinkedHashSet<>(types());
         rows.forEach(row -> types.addAll(row.typesExcludedByName()));
         for (String type : types) {

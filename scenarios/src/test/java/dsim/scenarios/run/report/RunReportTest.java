@@ -70,9 +70,9 @@ class RunReportTest {
     void describesEachFault() {
         assertEquals(
                 "[{\"fault\": \"crash p3\",\"armedAt\": 1000000000,\"firedAt\": 1000000000,\"affected\": 1,"
-                        + "\"effect\": \"crashed p3\",\"touched\": 1},"
+                        + "\"effect\": \"crashed p3\"},"
                         + "{\"fault\": \"cut {from: p1, to: p2}\",\"armedAt\": 7000000000,\"firedAt\": null,\"affected\": 0,"
-                        + "\"effect\": \"cut nothing\",\"touched\": 0}]",
+                        + "\"effect\": \"cut nothing\"}]",
                 JsonPrinter.line(Objects.requireNonNull(json.get("faults"))));
     }
 
