@@ -127,7 +127,7 @@ class LoggedLinksTest {
 
     @Test
     void saysHowALineWasRead() {
-        String reading = new LoggedLinks().add(1, "p7", "-> p1, p2");
+        String reading = new LoggedLinks().add(1, "p7", "-> p1, p2").get();
 
         assertTrue(reading.contains("'p7'") && reading.contains("2 neighbours"), reading);
         assertTrue(read("1 knows 2").summary().contains("from a test"));

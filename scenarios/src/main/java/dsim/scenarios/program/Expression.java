@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import dsim.document.Numbers;
 import dsim.sim.socket.ProgramException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,7 +14,6 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * A regular expression whose search ends soon. Java's matcher defines the syntax and is tried first, with a budget.
@@ -77,7 +77,7 @@ final class Expression {
                 return lastResort(text, isWhole, most);
             }
             com.google.re2j.Matcher found = linear.get().get().matcher(text);
-            return collect(isWhole ? found::matches : found::find, found::group, most);
+            return collect(isWhole ? found::matches : found::find, found::group, found.groupCount(), most);
         }
     }
 
@@ -99,18 +99,17 @@ final class Expression {
 
     private List<IntFunction<String>> backtrack(Metered text, boolean isWhole, int most) {
         Matcher found = pattern.matcher(text);
-        return collect(isWhole ? found::matches : found::find, found::group, most);
+        return collect(isWhole ? found::matches : found::find, found::group, found.groupCount(), most);
     }
 
     /** Copies the groups of each match, since a matcher forgets them when it goes on. */
-    private List<IntFunction<String>> collect(BooleanSupplier next, IntFunction<String> group, int most) {
+    private static List<IntFunction<String>> collect(
+            BooleanSupplier next, IntFunction<String> group, int groups, int most) {
         List<IntFunction<String>> matches = new ArrayList<>();
         while (matches.size() < most && next.getAsBoolean()) {
-            List<String> texts = IntStream.rangeClosed(0, groups())
-                    .mapToObj(group)
-                    .map(Strings::nullToEmpty)
-                    .toList();
-            matches.add(texts::get);
+            String[] texts = new String[groups + 1];
+            Arrays.setAll(texts, number -> Strings.nullToEmpty(group.apply(number)));
+            matches.add(number -> texts[number]);
         }
         return matches;
     }
