@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The result of a live run.
  *
- * @param finished the checks and metrics, as for a simulated run; times are monotonic time since the run began
+ * @param run the checks and metrics, as for a simulated run; times are monotonic time since the run began
  * @param end why the host has stopped
  * @param findings what the host has noticed; empty if a recording is truncated, or older than release 0.10.0
  * @param isolation if the nodes of a {@code Placement} have called others and heard nobody, sentences that say so and
