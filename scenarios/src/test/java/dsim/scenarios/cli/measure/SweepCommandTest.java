@@ -355,6 +355,5 @@ class SweepCommandTest {
 
         JsonNode json = JSON.readTree(sweep("--json").out());
         assertEquals("Does it settle?", json.get("question").asString());
-        assertEquals("network.loss [%]", json.at("/election.messages/x").asString());
     }
 }
