@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Internal: the true cause of a failed live connection, where the {@link DisconnectReason} alone would mislead the
- * user. For example, the reason is {@code REFUSED} also if this machine has no network. Actors decide by the reason,
- * and show the cause.
+ * The true cause of a failed live connection, where the {@link DisconnectReason} alone would mislead the user. For
+ * example, the reason is {@code REFUSED} also if this machine has no network. Actors decide by the reason, and show the
+ * cause.
  *
  * @param detail what the operating system or the peer has said, as one short line; may be empty
  * @param retryAfter how long the peer has asked its client to wait, or zero

@@ -9,7 +9,7 @@ public interface StepSink {
     /** Records a step. Called on the thread of the host, after the step. */
     void on(Step step);
 
-    /** Internal: records a step whose input is {@link Input.Ended}, with the true cause of that end. */
+    /** Records a step whose input is {@link Input.Ended}, with the true cause of that end. */
     default void onEnded(Step step, DisconnectCause cause) {
         on(step);
     }

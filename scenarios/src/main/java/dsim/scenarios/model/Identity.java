@@ -7,12 +7,12 @@ import dsim.algorithm.Range;
 /** Assigns identities to the nodes of a group: the integers of the algorithm's identity record, in its order. */
 public sealed interface Identity {
 
-    /** Internal: the identities that the scenario states, by the place of the node in its group, from 0. */
+    /** The identities that the scenario states, by the place of the node in its group, from 0. */
     default ImmutableMap<Integer, ImmutableList<Long>> given() {
         return ImmutableMap.of();
     }
 
-    /** Internal: the ranges from which the other nodes draw; empty if no node draws. */
+    /** The ranges from which the other nodes draw; empty if no node draws. */
     default ImmutableList<Range<Long>> ranges() {
         return ImmutableList.of();
     }
@@ -27,7 +27,7 @@ public sealed interface Identity {
      */
     record Drawn(ImmutableList<Range<Long>> ranges) implements Identity {}
 
-    /** Internal: random identities, except for some nodes. */
+    /** Random identities, except for some nodes. */
     record PartlyDrawn(ImmutableList<Range<Long>> ranges, ImmutableMap<Integer, ImmutableList<Long>> given)
             implements Identity {}
 
@@ -38,7 +38,7 @@ public sealed interface Identity {
      */
     record Listed(ImmutableList<ImmutableList<Long>> nodes) implements Identity {
 
-        /** Internal: all identities by their places. */
+        /** All identities by their places. */
         @Override
         public ImmutableMap<Integer, ImmutableList<Long>> given() {
             ImmutableMap.Builder<Integer, ImmutableList<Long>> byPlace = ImmutableMap.builder();

@@ -1,5 +1,5 @@
 /**
- * Internal: finds the few events of a run that show why a check has failed. It needs no knowledge of the protocol.
+ * Finds the few events of a run that show why a check has failed. It needs no knowledge of the protocol.
  *
  * <p>{@code TrailRecorder} keeps events while the run goes on. After a failure, {@code StepsToFailure} turns them into
  * possible rows, {@code Complaint} finds the rows that the check complains about, and the classes of rules propose
