@@ -277,7 +277,7 @@ class LiveContractIT extends HostContract {
                 }
             });
             for (Step step : steps) {
-                assertEquals(step, replay.replay(step));
+                assertEquals(step, replay.replay(step, Optional.empty()));
             }
         }
     }

@@ -150,7 +150,7 @@ class LiveStorageIT {
             replay.add("a", from, transport, sender(to));
             replay.add("b", to, transport, receiver());
             for (Step step : ImmutableList.copyOf(steps)) {
-                assertEquals(step, replay.replay(step));
+                assertEquals(step, replay.replay(step, Optional.empty()));
             }
         }
     }
@@ -176,7 +176,7 @@ class LiveStorageIT {
             LiveReplay replay = new LiveReplay(Seed.of(1));
             replay.add("b", address, transport, receiver());
             for (Step step : ImmutableList.copyOf(steps)) {
-                assertEquals(step, replay.replay(step));
+                assertEquals(step, replay.replay(step, Optional.empty()));
             }
         }
     }

@@ -37,7 +37,7 @@ class RequestBaseTest {
         replay.follow(new Script(ImmutableList.of(), ImmutableList.of(), Optional.empty(), true, 7));
         replay.add("n", Address.of("127.0.0.1", 7001), RecordTransport.datagram(Ping.class), factory);
 
-        replay.replay(new Step("n", 0, new Input.Start(), Optional.empty(), ImmutableList.of()));
+        replay.replay(new Step("n", 0, new Input.Start(), Optional.empty(), ImmutableList.of()), Optional.empty());
 
         assertEquals(List.of(0L, 7L), bases);
     }

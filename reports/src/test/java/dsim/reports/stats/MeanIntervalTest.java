@@ -238,7 +238,7 @@ class MeanIntervalTest {
         Summary zeros = Summary.of(new double[200]);
 
         assertEquals(Optional.empty(), MeanInterval.of(zeros, Kind.AMOUNT).interval());
-        assertFalse(new StopRule(0.005, false, 1000).isEnough(zeros));
+        assertFalse(new StopRule(0.005, false, 1000).isEnough(zeros, MeanInterval.Kind.AMOUNT));
     }
 
     @Test

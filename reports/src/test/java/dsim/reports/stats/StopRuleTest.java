@@ -15,23 +15,23 @@ class StopRuleTest {
 
     @Test
     void stopsWhenTheIntervalIsNarrow() {
-        assertFalse(new StopRule(0.75, false, 1000).isEnough(Summary.of(RUNS)));
-        assertTrue(new StopRule(0.76, false, 1000).isEnough(Summary.of(RUNS)));
+        assertFalse(new StopRule(0.75, false, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
+        assertTrue(new StopRule(0.76, false, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
     }
 
     @Test
     void comparesRelativeWidthsWithTheMean() {
-        assertFalse(new StopRule(0.075, true, 1000).isEnough(Summary.of(RUNS)));
-        assertTrue(new StopRule(0.076, true, 1000).isEnough(Summary.of(RUNS)));
+        assertFalse(new StopRule(0.075, true, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
+        assertTrue(new StopRule(0.076, true, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
     }
 
     @Test
     void limitsTheNumberOfRuns() {
         double[] wild = {0, 1e6, -1e6, 0, 1e6, -1e6, 3, 0, 0, 0, 0, 0};
 
-        assertFalse(new StopRule(1, false, 12).isEnough(Summary.of(new double[9])));
-        assertFalse(new StopRule(1, false, 12).isEnough(Summary.of(Arrays.copyOf(wild, 11))));
-        assertTrue(new StopRule(1, false, 12).isEnough(Summary.of(wild)));
+        assertFalse(new StopRule(1, false, 12).isEnough(Summary.of(new double[9]), MeanInterval.Kind.AMOUNT));
+        assertFalse(new StopRule(1, false, 12).isEnough(Summary.of(Arrays.copyOf(wild, 11)), MeanInterval.Kind.AMOUNT));
+        assertTrue(new StopRule(1, false, 12).isEnough(Summary.of(wild), MeanInterval.Kind.AMOUNT));
     }
 
     @Test
@@ -43,7 +43,7 @@ class StopRuleTest {
         do {
             runs[n] = rng.gaussian();
             n++;
-        } while (n < 2 || !rule.isEnough(Summary.of(Arrays.copyOf(runs, n))));
+        } while (n < 2 || !rule.isEnough(Summary.of(Arrays.copyOf(runs, n)), MeanInterval.Kind.AMOUNT));
 
         // (1.96 / 0.1)^2 = 384
         assertEquals(384, n, 80);

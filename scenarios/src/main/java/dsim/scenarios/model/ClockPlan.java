@@ -13,10 +13,4 @@ import java.util.Optional;
  * @param year the years from which the seed draws the true time at the start, once for all nodes; empty: 1 January 2000
  */
 public record ClockPlan(
-        Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise, Optional<Range<Integer>> year) {
-
-    /** Clocks that begin on 1 January 2000. */
-    public ClockPlan(Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise) {
-        this(offset, driftPpb, noise, Optional.empty());
-    }
-}
+        Range<Duration> offset, Range<Long> driftPpb, Range<Duration> noise, Optional<Range<Integer>> year) {}

@@ -31,6 +31,7 @@ import dsim.scenarios.model.LinkChange;
 import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.NetworkPlan;
 import dsim.scenarios.model.PlannedAction;
+import dsim.scenarios.model.Reach;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.model.Start;
@@ -113,7 +114,8 @@ class ScenarioReaderTest {
                 AT_ONCE,
                 RIGHT,
                 Bandwidth.unlimited(),
-                Bandwidth.unlimited());
+                Bandwidth.unlimited(),
+                Reach.DEFAULT);
     }
 
     private static final ConfiguredAlgorithm<?, ?, ?> STORE =
@@ -122,7 +124,7 @@ class ScenarioReaderTest {
     private static final ConfiguredAlgorithm<?, ?, ?> RING = new ConfiguredAlgorithm<>(Toys.RING, new Toys.NoConfig());
 
     private static final ClockPlan RIGHT =
-            new ClockPlan(Range.just(Duration.ZERO), Range.just(0L), Range.just(Duration.ZERO));
+            new ClockPlan(Range.just(Duration.ZERO), Range.just(0L), Range.just(Duration.ZERO), Optional.empty());
 
     private static final Start AT_ONCE = new Start(Duration.ZERO, Duration.ZERO);
 
@@ -272,9 +274,11 @@ class ScenarioReaderTest {
                 new ClockPlan(
                         new Range<>(millis(-50), millis(50)),
                         new Range<>(-500L, 20_000L),
-                        Range.just(Duration.ofNanos(1000))),
+                        Range.just(Duration.ofNanos(1000)),
+                        Optional.empty()),
                 Bandwidth.of(8_388_608),
-                Bandwidth.of(8000));
+                Bandwidth.of(8000),
+                Reach.DEFAULT);
         Identity drawn = new Identity.Drawn(ImmutableList.of(Range.just(17L)));
         Identity listed =
                 new Identity.Listed(ImmutableList.of(ImmutableList.of(3L), ImmutableList.of(1L), ImmutableList.of(2L)));
@@ -337,15 +341,18 @@ class ScenarioReaderTest {
         Check<?> agreed = check(Toys.BULLY, "leader-agreed");
         return ImmutableList.of(
                 new ExpectationSpec.Always(check(Toys.BULLY, "at-most-one-leader")),
-                new ExpectationSpec.Eventually(agreed, Optional.empty(), new Trigger("start")),
-                new ExpectationSpec.Eventually(agreed, Optional.of(seconds(8)), new Trigger("heal")),
-                new ExpectationSpec.Finally(agreed),
-                new ExpectationSpec.Sometimes(check(Toys.BULLY, "two-leaders")),
-                new ExpectationSpec.AtEnd(RunMetrics.ALL.get(0), OptionalDouble.of(1), OptionalDouble.of(400.5)),
-                new ExpectationSpec.AtEnd(Toys.BULLY.metrics().get(2), OptionalDouble.empty(), OptionalDouble.of(1500)),
-                new ExpectationSpec.AtEnd(Toys.STORE.metrics().get(0), OptionalDouble.empty(), OptionalDouble.of(4096)),
-                new ExpectationSpec.AtEnd(Toys.STORE.metrics().get(1), OptionalDouble.of(0.5), OptionalDouble.empty()),
-                new ExpectationSpec.History(Linearizable.Model.MAP));
+                new ExpectationSpec.Eventually(agreed, Optional.empty(), new Trigger("start"), ""),
+                new ExpectationSpec.Eventually(agreed, Optional.of(seconds(8)), new Trigger("heal"), ""),
+                new ExpectationSpec.Finally(agreed, Optional.empty(), ""),
+                new ExpectationSpec.Sometimes(check(Toys.BULLY, "two-leaders"), ""),
+                new ExpectationSpec.AtEnd(RunMetrics.ALL.get(0), OptionalDouble.of(1), OptionalDouble.of(400.5), ""),
+                new ExpectationSpec.AtEnd(
+                        Toys.BULLY.metrics().get(2), OptionalDouble.empty(), OptionalDouble.of(1500), ""),
+                new ExpectationSpec.AtEnd(
+                        Toys.STORE.metrics().get(0), OptionalDouble.empty(), OptionalDouble.of(4096), ""),
+                new ExpectationSpec.AtEnd(
+                        Toys.STORE.metrics().get(1), OptionalDouble.of(0.5), OptionalDouble.empty(), ""),
+                new ExpectationSpec.History(Linearizable.Model.MAP, ""));
     }
 
     @Test

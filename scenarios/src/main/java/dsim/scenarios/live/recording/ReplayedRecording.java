@@ -194,7 +194,7 @@ public record ReplayedRecording(
             recorded.effects().forEach(effect -> recordedEffects.add(kind(effect)));
             Step again;
             try {
-                again = replay.replayWithCause(recorded, cause);
+                again = replay.replay(recorded, cause);
             } catch (IllegalArgumentException e) {
                 if (difference.isEmpty()) {
                     throw new BrokenRecordException("line " + lines.number() + ": impossible step: " + e.getMessage());
