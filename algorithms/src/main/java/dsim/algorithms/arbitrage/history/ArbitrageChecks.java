@@ -55,6 +55,9 @@ public final class ArbitrageChecks {
                                 return Optional.empty();
                             }
                             reports.incrementAndGet();
+                            if (clearlyPays(cycle)) {
+                                return Optional.empty();
+                            }
                             BigDecimal amount = BigDecimal.ONE;
                             for (Step step : cycle.steps()) {
                                 amount = step.exchange(amount);
@@ -70,6 +73,18 @@ public final class ArbitrageChecks {
                 .onStateChanges()
                 .judging("report", reports::get)
                 .advising("Let the feed plant opportunities with its parameter 'arbitrage'");
+    }
+
+    /** Whether a cycle gains more than the arithmetic of doubles can feign. That spares the slow, exact product. */
+    private static boolean clearlyPays(Cycle cycle) {
+        double amount = 1;
+        for (Step step : cycle.steps()) {
+            amount = step.isPurchase() ? amount / step.publishedPrice() : amount * step.publishedPrice();
+            if (step.fee().share() > 0 || amount < Double.MIN_NORMAL || Double.isInfinite(amount)) {
+                return false;
+            }
+        }
+        return amount > 1 + 4 * Math.ulp(1.0) * cycle.steps().size();
     }
 
     private static @Nullable Cycle reportedCycle(Object subject) {

@@ -1,13 +1,15 @@
 package dsim.algorithms.arbitrage.history;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.protocol.Cycle;
-import dsim.algorithms.arbitrage.protocol.Rounding;
+import dsim.algorithms.arbitrage.protocol.Gain;
+import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
 import dsim.trace.MessageSink;
@@ -60,13 +62,16 @@ public final class FoundCycles implements MessageSink {
         }
     }
 
-    private record Finding(Address detector, String route) {}
+    private record Finding(Address detector, ImmutableList<Currency> currencies) {}
+
+    /** The latest report of an open cycle, with its {@linkplain Cycle#route route} in words. */
+    private record Report(String name, Gain gain, Route route) {}
 
     /** All reported routes, in the order of their first reports. */
     private final Set<String> reported = new LinkedHashSet<>();
 
     /** The latest report of each open cycle, which a later datagram may still show to be transient. */
-    private final Map<Finding, Route> latest = new LinkedHashMap<>();
+    private final Map<Finding, Report> latest = new LinkedHashMap<>();
 
     private final Map<String, Route> settled = new HashMap<>();
     private final Multiset<Address> finds = HashMultiset.create();
@@ -82,42 +87,46 @@ public final class FoundCycles implements MessageSink {
         } else if (event.kind() == TraceEvent.Kind.ACTION && event.subject() instanceof Quotes table) {
             lastDatagram.put(event.node(), table); // offline, each table arrives whole
         } else if (event.subject() instanceof CycleFound found) {
-            close(event.node(), found.cycle(), false); // a crash ends a cycle without a report
-            open(event, found.cycle(), 1);
+            report(event, found.cycle(), /* isNew= */ true);
         } else if (event.subject() instanceof CycleRepriced repriced) {
-            open(event, repriced.cycle(), close(event.node(), repriced.cycle(), true));
+            report(event, repriced.cycle(), /* isNew= */ false);
         } else if (event.subject() instanceof CycleEnded ended) {
-            close(event.node(), ended.cycle(), !ended.isStale());
+            Report last = latest.remove(new Finding(event.node(), ended.cycle().currencies()));
+            if (last != null) {
+                close(event.node(), last, !ended.isStale());
+            }
         }
     }
 
-    private void open(TraceEvent event, Cycle cycle, int times) {
-        Quotes datagram = lastDatagram.get(event.node());
-        boolean mayBeRounding = Rounding.explains(cycle, () -> datagram == null ? List.of() : datagram.quotes());
-        reported.add(cycle.route());
-        latest.put(
-                new Finding(event.node(), cycle.route()),
-                new Route(
-                        event.timeNanos(),
-                        times,
-                        mayBeRounding ? times : 0,
-                        event.timeNanos(),
-                        cycle,
-                        cycle.profit(),
-                        mayBeRounding));
-        finds.add(event.node(), times);
+    private void report(TraceEvent event, Cycle cycle, boolean isNew) {
+        Finding finding = new Finding(event.node(), cycle.currencies());
+        Report before = latest.remove(finding);
+        if (before == null) {
+            reported.add(cycle.route());
+            open(finding, event.timeNanos(), cycle.route(), Gain.of(cycle), isNew ? 1 : 0);
+        } else {
+            int withdrawn = close(event.node(), before, !isNew); // it is new if a crash has ended it without a report
+            open(finding, event.timeNanos(), before.name(), before.gain().requoted(cycle), isNew ? 1 : withdrawn);
+        }
+    }
+
+    private void open(Finding finding, long nanos, String name, Gain gain, int times) {
+        Quotes datagram = lastDatagram.get(finding.detector());
+        boolean mayBeRounding = gain.mayBeRounding(() -> datagram == null ? List.of() : datagram.quotes());
+        Route route =
+                new Route(nanos, times, mayBeRounding ? times : 0, nanos, gain.cycle(), gain.profit(), mayBeRounding);
+        latest.put(finding, new Report(name, gain, route));
+        finds.add(finding.detector(), times);
     }
 
     /** Settles or withdraws the latest report of a cycle, and returns the number of withdrawn finds. */
-    private int close(Address detector, Cycle cycle, boolean hasNewPrice) {
-        Route report = latest.remove(new Finding(detector, cycle.route()));
-        if (report == null) {
-            return 0;
-        } else if (hasNewPrice && hasFullDatagram && wasHalfArrived(report.peak(), detector)) {
-            finds.remove(detector, report.times());
-            return report.times();
+    private int close(Address detector, Report report, boolean hasNewPrice) {
+        Route route = report.route();
+        if (hasNewPrice && hasFullDatagram && wasHalfArrived(route.peak(), detector)) {
+            finds.remove(detector, route.times());
+            return route.times();
         }
-        settled.merge(cycle.route(), report, Route::and);
+        settled.merge(report.name(), route, Route::and);
         return 0;
     }
 
@@ -150,7 +159,7 @@ public final class FoundCycles implements MessageSink {
     /** The routes, with the largest clear gain first. */
     public List<Route> ranked() {
         Map<String, Route> all = new HashMap<>(settled);
-        latest.forEach((finding, report) -> all.merge(finding.route(), report, Route::and));
+        latest.forEach((finding, report) -> all.merge(report.name(), report.route(), Route::and));
         return reported.stream()
                 .flatMap(route -> Optional.ofNullable(all.get(route)).stream())
                 .sorted(Route.BEST_FIRST)

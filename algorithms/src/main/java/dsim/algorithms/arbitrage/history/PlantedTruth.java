@@ -83,6 +83,9 @@ public final class PlantedTruth implements MessageSink {
 
     /** Credits the detector with the opportunities in a cycle. Returns whether the cycle contains a planted quote. */
     private boolean credit(TraceEvent event, Cycle cycle) {
+        if (byQuote.isEmpty()) {
+            return false;
+        }
         Set<Quote> used = new LinkedHashSet<>();
         cycle.steps().forEach(step -> used.add(step.quote()));
         boolean isPlanted = false;

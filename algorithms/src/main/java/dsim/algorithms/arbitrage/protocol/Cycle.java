@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import dsim.algorithms.pricefeed.market.Currency;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 
@@ -40,10 +41,12 @@ public record Cycle(ImmutableList<Step> steps) {
         if (steps.size() < 2) {
             throw new IllegalArgumentException("a cycle has at least two steps: " + steps);
         }
-        steps = ImmutableList.<Step>builder()
-                .addAll(steps.subList(first, steps.size()))
-                .addAll(steps.subList(0, first))
-                .build();
+        if (first > 0) {
+            steps = ImmutableList.<Step>builder()
+                    .addAll(steps.subList(first, steps.size()))
+                    .addAll(steps.subList(0, first))
+                    .build();
+        }
     }
 
     private static boolean isBefore(Currency one, Currency other) {
@@ -52,7 +55,9 @@ public record Cycle(ImmutableList<Step> steps) {
 
     /** The currencies in trading order; the last is exchanged for the first. Equal lists are the same opportunity. */
     public ImmutableList<Currency> currencies() {
-        return steps.stream().map(Step::from).collect(ImmutableList.toImmutableList());
+        Currency[] currencies = new Currency[steps.size()];
+        Arrays.setAll(currencies, i -> steps.get(i).from());
+        return ImmutableList.copyOf(currencies);
     }
 
     /** The amount obtained for one unit after all fees, to 34 digits. */
@@ -94,6 +99,20 @@ public record Cycle(ImmutableList<Step> steps) {
     @Override
     public String toString() {
         return route() + " × " + factor().round(new MathContext(13)).toPlainString();
+    }
+
+    /** Whether another cycle of the same route differs only in the times of its quotes. */
+    boolean hasPricesOf(Cycle other) {
+        for (int i = 0; i < steps.size(); i++) {
+            Step own = steps.get(i);
+            Step others = other.steps.get(i);
+            if (own.isInverse() != others.isInverse()
+                    || own.quote().price() != others.quote().price()
+                    || !own.quote().offer().equals(others.quote().offer())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether the prices were quoted at different times. */

@@ -6,10 +6,10 @@ import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Pair;
 import dsim.algorithms.pricefeed.market.Quote;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntToDoubleFunction;
@@ -29,7 +29,7 @@ import java.util.function.IntToDoubleFunction;
  * <p>This search stops at 100 cycles. That limit can hide a large gain, and so can a step that was excluded for a mere
  * {@linkplain Rounding rounding error}. In both cases, a second search looks at all steps for a cycle that gains more
  * than every known cycle. A price such as 0.0007 can feign a larger gain than a real opportunity has. So if rounding
- * explains all known cycles, a last search looks for a {@linkplain Rounding#clearCycle clear gain} of any size.
+ * explains all known cycles, a last search looks for a {@linkplain ClearCycleSearch clear gain} of any size.
  *
  * <p>The search may miss profits below about 1e-15.
  */
@@ -68,11 +68,26 @@ public final class QuoteBoard {
     /** A change of a cycle. If the cycle has ended, it has its last prices. */
     public record Update(Change change, Cycle cycle) {}
 
-    /** A profitable cycle, and the step that is excluded while the cycle lasts. */
-    private record Tracked(Cycle cycle, int suspect, double logFactor, boolean mayBeRounding) {
+    /** A profitable cycle. */
+    private static final class Tracked {
 
-        Tracked(Cycle cycle, int suspect) {
-            this(cycle, suspect, cycle.logFactor(), Rounding.explains(cycle));
+        /** The {@linkplain Rates#step numbers} of its steps. */
+        final int[] steps;
+
+        /** The {@linkplain Rates#bit bits} of its steps. */
+        final long bits;
+
+        /** The step that is excluded while the cycle lasts. */
+        final int suspect;
+
+        /** The cycle at its latest quotes. */
+        Gain gain;
+
+        Tracked(Gain gain, int[] steps, int suspect) {
+            this.gain = gain;
+            this.steps = steps;
+            this.bits = Arrays.stream(steps).mapToLong(Rates::bit).reduce(0, (a, b) -> a | b);
+            this.suspect = suspect;
         }
     }
 
@@ -81,12 +96,17 @@ public final class QuoteBoard {
     private final Potentials potentials;
     private final NegativeCycleSearch search;
     private final Triangles triangles;
+    private final ClearCycleSearch clearSearch;
+    private final NoCycleProof noLargerCycle;
     private final Map<ImmutableList<Currency>, Tracked> tracked = new LinkedHashMap<>();
 
     private final Search method;
     private final boolean searchesBeyondRounding;
     private Optional<BellmanFordWork> firstWork = Optional.empty();
     private boolean isLimitReached;
+
+    /** Whether the last search has found nothing, and no price or cycle has changed since. */
+    private boolean isSearched;
 
     public QuoteBoard(QuoteRules rules, Search method) {
         this(rules, method, true, Fee.NONE, Rates.MOST_OF_FEED);
@@ -106,7 +126,9 @@ public final class QuoteBoard {
         this.searchesBeyondRounding = searchesBeyondRounding;
         this.method = method;
         this.rules = rules;
-        this.rates = new Rates(rules, fee, currenciesMax, this::onCheaper);
+        this.rates = new Rates(rules, fee, currenciesMax, this::onCheaper, this::onChange);
+        this.clearSearch = new ClearCycleSearch(rates);
+        this.noLargerCycle = new NoCycleProof(rates);
         this.triangles = new Triangles(rates);
         this.potentials = new Potentials(rates, rules.toleranceOfCycle() / Rates.MOST_OF_FEED);
         this.search = new NegativeCycleSearch(rates, potentials, rules);
@@ -115,6 +137,11 @@ public final class QuoteBoard {
     private void onCheaper(int step) {
         potentials.unsettle(step);
         triangles.onCheaper(step);
+    }
+
+    private void onChange(int step) {
+        isSearched = false;
+        clearSearch.onChange(step);
     }
 
     Triangles triangles() {
@@ -187,12 +214,18 @@ public final class QuoteBoard {
     /** Searches for cycles among quotes that do not expire. */
     public ImmutableList<Update> update() {
         List<Update> updates = new ArrayList<>();
-        for (Tracked each : ImmutableList.copyOf(tracked.values())) {
+        for (Tracked each : requoted()) {
             review(each).ifPresent(updates::add);
         }
-        for (Update update : updates) {
-            apply(update);
+        if (!isSearched) {
+            isSearched = true; // until a cycle is tracked
+            searchCycles(updates);
         }
+        return ImmutableList.copyOf(updates);
+    }
+
+    /** Tracks the new cycles, and adds them to the updates. */
+    private void searchCycles(List<Update> updates) {
         while (tracked.size() < CYCLES_MAX) {
             Optional<Cycle> cycle = method == Search.BELLMAN_FORD ? byBellmanFord() : shortestCycle();
             if (cycle.isEmpty()) {
@@ -204,30 +237,32 @@ public final class QuoteBoard {
                 && !potentials.settle()
                 && (isLimitReached || search.best().isPresent());
         if (tracked.size() < 2 * CYCLES_MAX
-                && (isLimitReached || tracked.values().stream().anyMatch(Tracked::mayBeRounding))) {
+                && (isLimitReached || tracked.values().stream().anyMatch(known -> known.gain.mayBeRounding()))) {
             largerCycle().map(this::track).ifPresent(updates::add);
         }
         if (searchesBeyondRounding
                 && !tracked.isEmpty()
                 && tracked.size() < 2 * CYCLES_MAX
                 && tracked.values().stream().allMatch(this::isDoubtful)) {
-            Rounding.clearCycle(rates)
+            clearSearch
+                    .cycle()
                     .filter(rules::isProfitable)
                     .filter(cycle -> !tracked.containsKey(cycle.currencies()))
                     .map(this::track)
                     .ifPresent(updates::add);
         }
-        return ImmutableList.copyOf(updates);
     }
 
     private boolean isDoubtful(Tracked known) {
-        return known.mayBeRounding() || Rounding.explains(known.cycle(), () -> Rounding.quotes(rates.offers()));
+        return known.gain.mayBeRounding(() -> Rounding.quotes(rates.offers()));
     }
 
     private Update track(Cycle cycle) {
         int suspect = search.suspect(cycle);
+        isSearched = false;
         potentials.hold(suspect);
-        tracked.put(cycle.currencies(), new Tracked(cycle, suspect));
+        int[] steps = cycle.steps().stream().mapToInt(rates::numberOf).toArray();
+        tracked.put(cycle.currencies(), new Tracked(Gain.of(cycle), steps, suspect));
         return new Update(Change.FOUND, cycle);
     }
 
@@ -238,9 +273,13 @@ public final class QuoteBoard {
     private Optional<Cycle> largerCycle() {
         Optional<Cycle> largest = Optional.empty();
         Optional<Cycle> next = beating(
-                tracked.values().stream().mapToDouble(Tracked::logFactor).max().orElseThrow(), rates::cost);
+                tracked.values().stream()
+                        .mapToDouble(known -> known.gain.logFactor())
+                        .max()
+                        .orElseThrow(),
+                rates::cost);
         while (next.isPresent()) {
-            if (isLimitReached || !Rounding.explains(next.get())) {
+            if (isLimitReached || !Gain.of(next.get()).mayBeRounding()) {
                 largest = next;
             }
             next = beating(next.get().logFactor(), rates::cost);
@@ -249,9 +288,11 @@ public final class QuoteBoard {
     }
 
     private Optional<Cycle> beating(double logFactor, IntToDoubleFunction cost) {
-        return new BellmanFordSearch(rates, step -> cost.applyAsDouble(step) + FEE * logFactor, 0)
-                .cycle()
-                .filter(cycle -> cycle.logFactor() > logFactor);
+        IntToDoubleFunction charged = step -> cost.applyAsDouble(step) + FEE * logFactor;
+        if (noLargerCycle.holds(charged)) {
+            return Optional.empty();
+        }
+        return new BellmanFordSearch(rates, charged, 0).cycle().filter(cycle -> cycle.logFactor() > logFactor);
     }
 
     private Optional<Cycle> shortestCycle() {
@@ -293,39 +334,45 @@ public final class QuoteBoard {
         return search.hasGivenUp();
     }
 
-    /** The change of a cycle since the last update; empty if its quotes are the same. */
-    private Optional<Update> review(Tracked known) {
-        ImmutableList.Builder<Step> steps = ImmutableList.builder();
-        boolean isSame = true;
-        for (Step step : known.cycle().steps()) {
-            int number = rates.numberOf(step);
-            if (rates.cost(number) == Rates.IMPOSSIBLE) {
-                return Optional.of(new Update(Change.EXPIRED, known.cycle()));
+    /** The tracked cycles for which a quote may have come or gone since the last update. */
+    private List<Tracked> requoted() {
+        long bits = rates.takeRequoted();
+        List<Tracked> requoted = new ArrayList<>();
+        for (Tracked known : tracked.values()) {
+            if ((known.bits & bits) != 0) {
+                requoted.add(known);
             }
-            Step offer = rates.offer(number);
-            isSame &= offer.equals(step);
-            steps.add(offer);
         }
-        if (isSame) {
-            return Optional.empty();
-        }
-        Cycle now = new Cycle(steps.build());
-        return Optional.of(
-                rules.isProfitable(now)
-                        ? new Update(Change.REPRICED, now)
-                        : new Update(Change.UNPROFITABLE, known.cycle()));
+        return requoted;
     }
 
-    private void apply(Update update) {
-        ImmutableList<Currency> route = update.cycle().currencies();
-        Tracked before = Objects.requireNonNull(tracked.get(route));
-        if (update.change() == Change.REPRICED) {
-            tracked.put(route, new Tracked(update.cycle(), before.suspect()));
-        } else {
-            tracked.remove(route);
-            if (tracked.values().stream().noneMatch(other -> other.suspect() == before.suspect())) {
-                potentials.release(before.suspect());
+    /** Gives a cycle its current quotes, or ends it. The result is empty if its quotes are the same. */
+    private Optional<Update> review(Tracked known) {
+        ImmutableList.Builder<Step> steps = ImmutableList.builderWithExpectedSize(known.steps.length);
+        for (int step : known.steps) {
+            if (rates.cost(step) == Rates.IMPOSSIBLE) {
+                return Optional.of(end(known, Change.EXPIRED));
             }
+            steps.add(rates.offer(step));
         }
+        Cycle cycle = new Cycle(steps.build());
+        if (cycle.equals(known.gain.cycle())) {
+            return Optional.empty();
+        }
+        Gain gain = known.gain.requoted(cycle);
+        if (gain.logFactor() <= rules.toleranceOf(cycle)) {
+            return Optional.of(end(known, Change.UNPROFITABLE));
+        }
+        known.gain = gain;
+        return Optional.of(new Update(Change.REPRICED, cycle));
+    }
+
+    private Update end(Tracked known, Change change) {
+        isSearched = false;
+        tracked.remove(known.gain.cycle().currencies());
+        if (tracked.values().stream().noneMatch(other -> other.suspect == known.suspect)) {
+            potentials.release(known.suspect);
+        }
+        return new Update(change, known.gain.cycle());
     }
 }

@@ -83,11 +83,16 @@ public record QuoteRules(
     }
 
     public boolean isProfitable(Cycle cycle) {
+        return cycle.logFactor() > toleranceOf(cycle);
+    }
+
+    /** The logarithm of the factor that a cycle must exceed to be profitable. */
+    double toleranceOf(Cycle cycle) {
         double least = toleranceOfCycle();
         for (Step step : cycle.steps()) {
             least += toleranceOfPrice(step.quote());
         }
-        return cycle.logFactor() > least;
+        return least;
     }
 
     public long maxAgeMicros() {

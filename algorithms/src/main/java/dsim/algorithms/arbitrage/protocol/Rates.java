@@ -45,6 +45,9 @@ final class Rates {
     /** Receives each exchange that has become cheaper. */
     private final IntConsumer onCheaper;
 
+    /** Receives each exchange whose price may have changed, also by a new or a removed quote. */
+    private final IntConsumer onChange;
+
     private final Map<Currency, Integer> slots = new HashMap<>();
     private final int[][] neighbours = new int[MOST][];
     private final Currency[] currencies = new Currency[MOST];
@@ -59,6 +62,9 @@ final class Rates {
     private long[] newest = filled(SLOTS_AT_FIRST << BITS, NEVER);
     private double[] costs = filled(SLOTS_AT_FIRST << BITS, IMPOSSIBLE);
 
+    /** The {@linkplain #bit bits} of the pairs for which a quote has come or gone since {@link #takeRequoted}. */
+    private long requoted;
+
     /** The pairs with a quote in effect, as a linked list from the oldest quote to the newest. */
     private int[] older = new int[SLOTS_AT_FIRST << BITS];
 
@@ -66,9 +72,10 @@ final class Rates {
     private int oldestMarket = NOBODY;
     private int newestMarket = NOBODY;
 
-    Rates(QuoteRules rules, Fee fee, int currenciesMax, IntConsumer onCheaper) {
+    Rates(QuoteRules rules, Fee fee, int currenciesMax, IntConsumer onCheaper, IntConsumer onChange) {
         this.rules = rules;
         this.onCheaper = onCheaper;
+        this.onChange = onChange;
         this.fee = fee;
         this.feeCost = fee.cost();
         this.currenciesMax = currenciesMax;
@@ -205,7 +212,7 @@ final class Rates {
             addNeighbour(to(market), from(market));
         }
         link(market, quote);
-        quotes[market] = quote;
+        setQuote(market, quote);
         Quote opposite = quotes[back(market)];
         if (opposite != null && opposite.micros() == quote.micros()) {
             oneWay.set(market);
@@ -228,9 +235,26 @@ final class Rates {
     void remove(int market) {
         if (quotes[market] != null) {
             unlink(market);
-            quotes[market] = null;
+            setQuote(market, null);
             updateCosts(market);
         }
+    }
+
+    private void setQuote(int market, @Nullable Quote quote) {
+        quotes[market] = quote;
+        requoted |= bit(market);
+    }
+
+    /** One of 64 bits, which is the same for both directions of a pair. Several pairs may share a bit. */
+    static long bit(int step) {
+        return 1L << (from(step) * to(step) + 7 * (from(step) + to(step)));
+    }
+
+    /** The {@linkplain #bit bits} of the pairs for which a quote has come or gone since the last call. */
+    long takeRequoted() {
+        long bits = requoted;
+        requoted = 0;
+        return bits;
     }
 
     /** Whether any quote is in effect. */
@@ -303,6 +327,7 @@ final class Rates {
         double now = costBy(step);
         boolean isCheaper = now < costs[step];
         costs[step] = now;
+        onChange.accept(step);
         if (isCheaper) {
             onCheaper.accept(step);
         }
@@ -346,12 +371,18 @@ final class Rates {
 
     /** The best price for an exchange that is possible. */
     Step offer(int step) {
+        Quote quote = quote(step);
+        return new Step(quote, !quote.base().equals(currencies[from(step)]), fee);
+    }
+
+    /** The quote of the {@link #offer}. */
+    Quote quote(int step) {
         Quote direct = quotes[step];
         Quote other = quotes[back(step)];
         if (direct != null && costs[step] == directCost(step)) {
-            return new Step(direct, false, fee);
+            return direct;
         } else if (other != null && isInverseUsed(step)) {
-            return new Step(other, true, fee);
+            return other;
         }
         throw new AssertionError("no price for " + currencies[from(step)] + " for " + currencies[to(step)]);
     }

@@ -1,14 +1,14 @@
 package dsim.algorithms.arbitrage.protocol;
 
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Estimates how much of a cycle's gain can come from prices that were rounded to a few digits.
@@ -18,15 +18,21 @@ import java.util.function.Supplier;
  * of the other prices.
  */
 public final class Rounding {
-    private static final int SEARCHES_MAX = 100;
+
+    private static final int EXPONENT_MAX = 20;
+
+    /** The powers of ten that usual prices need, from the smallest. */
+    private static final double[] POWERS = IntStream.rangeClosed(-EXPONENT_MAX, EXPONENT_MAX)
+            .mapToDouble(exponent -> StrictMath.pow(10, exponent))
+            .toArray();
 
     /** The length of a price in decimal notation, as far as 32 bits can tell. */
-    private record Digits(int significant, int decimals) {
+    record Digits(int significant, int decimals) {
 
         static Digits of(double price) {
             int beforePoint = (int) Math.floor(StrictMath.log10(price * (1 + QuoteRules.FLOAT_ROUNDING))) + 1;
             int significant = 1;
-            double whole = price / StrictMath.pow(10, beforePoint - 1);
+            double whole = price / powerOfTen(beforePoint - 1);
             while (Math.abs(whole - Math.rint(whole)) > whole * QuoteRules.FLOAT_ROUNDING) {
                 whole *= 10;
                 significant++;
@@ -35,30 +41,52 @@ public final class Rounding {
         }
     }
 
+    /**
+     * The length of the longest prices of a cycle or a table.
+     *
+     * @param isExact whether the prices are round numbers such as 1.1 and 1.25, which come from an exercise
+     */
+    record Precision(int significant, int decimals, boolean isExact) {
+
+        static Precision of(Multiset<Digits> prices) {
+            int significant = Integer.MIN_VALUE;
+            int decimals = Integer.MIN_VALUE;
+            int shortPrices = 0;
+            for (Multiset.Entry<Digits> entry : prices.entrySet()) {
+                Digits length = entry.getElement();
+                significant = Math.max(significant, length.significant());
+                decimals = Math.max(decimals, length.decimals());
+                shortPrices += length.decimals() < 3 ? entry.getCount() : 0;
+            }
+            return new Precision(significant, decimals, significant < 4 && 2 * shortPrices > prices.size());
+        }
+
+        /** How much the rounding of a price may have added to the logarithm of a rate. */
+        double error(double price, Digits length) {
+            if (isExact) {
+                return 0;
+            }
+            int kept = Math.min(decimals, length.decimals() + significant - length.significant());
+            double share = 0.5 * powerOfTen(-kept) / price;
+            return 2 * QuoteRules.FLOAT_ROUNDING - StrictMath.log1p(-share);
+        }
+    }
+
     private Rounding() {}
 
-    /** Whether the cycle might gain nothing at the prices before their rounding. */
-    public static boolean explains(Cycle cycle) {
-        return !cycle.isExact()
-                && cycle.logFactor()
-                        <= Arrays.stream(errors(quotes(cycle.steps()))).sum();
+    private static double powerOfTen(int exponent) {
+        return Math.abs(exponent) <= EXPONENT_MAX ? POWERS[exponent + EXPONENT_MAX] : StrictMath.pow(10, exponent);
     }
 
     /**
-     * Like {@link #explains(Cycle)}. But a cycle's prices may all look round by chance, so the table then shows their
-     * precision.
+     * How much the rounding of its prices may have added to the logarithm of a cycle's factor.
+     *
+     * @param table further quotes that show the precision of the prices
      */
-    public static boolean explains(Cycle cycle, Supplier<List<Quote>> table) {
-        if (cycle.isExact()) {
-            return false;
-        }
+    static double error(Cycle cycle, List<Quote> table) {
         List<Quote> quotes = new ArrayList<>(quotes(cycle.steps()));
-        double error = Arrays.stream(errors(quotes)).sum();
-        if (error == 0) {
-            quotes.addAll(table.get());
-            error = Arrays.stream(errors(quotes), 0, cycle.steps().size()).sum();
-        }
-        return cycle.logFactor() <= error;
+        quotes.addAll(table);
+        return Arrays.stream(errors(quotes), 0, cycle.steps().size()).sum();
     }
 
     /**
@@ -78,45 +106,16 @@ public final class Rounding {
     }
 
     static List<Quote> quotes(List<Step> steps) {
-        return steps.stream().map(Step::quote).toList();
-    }
-
-    /** Searches for a cycle that pays although each exchange is charged the rounding error of its own price. */
-    static Optional<Cycle> clearCycle(Rates rates) {
-        Map<Integer, Double> fees = new HashMap<>();
-        List<Step> charged = rates.offers();
-        for (int i = 0; i < SEARCHES_MAX; i++) {
-            double[] errors = errors(quotes(charged));
-            for (int k = 0; k < errors.length; k++) {
-                fees.merge(rates.numberOf(charged.get(k)), errors[k], Math::max);
-            }
-            Optional<Cycle> cycle =
-                    new BellmanFordSearch(rates, step -> rates.cost(step) + fees.getOrDefault(step, 0.0), 0).cycle();
-            if (cycle.isEmpty() || !explains(cycle.get())) {
-                return cycle;
-            }
-            charged = cycle.get().steps(); // these prices have fewer digits than the rest of the table
-        }
-        return Optional.empty();
+        return Lists.transform(steps, Step::quote);
     }
 
     /** For each quote, how much the rounding of its price may have added to the logarithm of a rate. */
-    private static double[] errors(List<Quote> quotes) {
-        List<Digits> prices =
-                quotes.stream().map(quote -> Digits.of(quote.price())).toList();
-        int significant = prices.stream().mapToInt(Digits::significant).max().orElseThrow();
-        int decimals = prices.stream().mapToInt(Digits::decimals).max().orElseThrow();
+    static double[] errors(List<Quote> quotes) {
+        List<Digits> lengths = new ArrayList<>(quotes.size());
+        quotes.forEach(quote -> lengths.add(Digits.of(quote.price())));
+        Precision precision = Precision.of(LinkedHashMultiset.create(lengths));
         double[] errors = new double[quotes.size()];
-        if (significant < 4
-                && 2 * prices.stream().filter(price -> price.decimals() < 3).count() > prices.size()) {
-            return errors; // round numbers such as 1.1 and 1.25 come from an exercise, and are exact
-        }
-        for (int i = 0; i < errors.length; i++) {
-            Digits price = prices.get(i);
-            int kept = Math.min(decimals, price.decimals() + significant - price.significant());
-            double share = 0.5 * StrictMath.pow(10, -kept) / quotes.get(i).price();
-            errors[i] = 2 * QuoteRules.FLOAT_ROUNDING - StrictMath.log1p(-share);
-        }
+        Arrays.setAll(errors, i -> precision.error(quotes.get(i).price(), lengths.get(i)));
         return errors;
     }
 }
