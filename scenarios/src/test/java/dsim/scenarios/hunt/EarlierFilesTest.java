@@ -7,32 +7,43 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
-/** A hunt writes its files under their usual names, and loses nothing that had these names before. */
+/** A hunt replaces no scenario of another hunt or of the user, and prints its result even if it cannot write. */
 class EarlierFilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "bully-bug-old-leader --seeds 18, 1, hunt-bully-bug-old-leader-18",
-        "bully-bug-old-leader --seeds 18, 1, hunt-bully-bug-old-leader-18-passes",
+        "bully-bug-old-leader --seeds 18..18, 1, hunt-bully-bug-old-leader-18",
         "raft-leader-crash --seeds 1 --set workload=, 5, hunt-raft-leader-crash-1-open"
     })
-    void keepsACopyOnlyOfOtherContent(String arguments, int exitCode, String name, @TempDir Path directory)
-            throws IOException {
+    void takesTheFirstNameThatIsFreeOrHasTheSameScenario(
+            String arguments, int exitCode, String name, @TempDir Path directory) throws IOException {
         Shell shell = Shell.in(directory);
         String[] hunt = ("hunt " + arguments).split(" ");
         Path file = Files.writeString(directory.resolve(name + ".yaml"), "edited");
-        Path older = Files.writeString(directory.resolve(name + "-old1.yaml"), "older");
 
-        shell.run(hunt).assertSays(exitCode, name + "-old2.yaml");
-        shell.run(hunt).assertSays(exitCode);
+        shell.run(hunt).assertSays(exitCode, "run " + name + "-2.yaml");
+        shell.run(hunt).assertSays(exitCode, "run " + name + "-2.yaml");
 
-        assertEquals("format: 1", Files.readAllLines(file).get(0));
-        assertEquals("older", Files.readString(older));
-        assertEquals("edited", Files.readString(directory.resolve(name + "-old2.yaml")));
-        assertFalse(Files.exists(directory.resolve(name + "-old3.yaml")));
+        assertEquals("edited", Files.readString(file));
+        assertEquals(
+                "format: 1",
+                Files.readAllLines(directory.resolve(name + "-2.yaml")).get(0));
+        assertFalse(Files.exists(directory.resolve(name + "-3.yaml")));
+    }
+
+    @Test
+    void printsItsResultIfThePageCannotBeWritten(@TempDir Path directory) throws IOException {
+        Files.createDirectory(directory.resolve("hunt-bully-bug-old-leader-18.html"));
+
+        Shell.Said said = Shell.in(directory).run("hunt", "bully-bug-old-leader", "--seeds", "18..18", "--json");
+
+        assertEquals(2, said.exitCode());
+        assertEquals(1, new ObjectMapper().readTree(said.out()).get("failed").asInt());
     }
 }

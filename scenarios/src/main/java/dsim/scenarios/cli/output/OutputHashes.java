@@ -43,9 +43,9 @@ final class OutputHashes {
     }
 
     /** Remembers the content that is about to be written to a real path. */
-    void add(Path file, byte[] content) {
+    void add(Path file, ByteSource content) {
         try {
-            String hash = hash(file, ByteSource.wrap(content));
+            String hash = hash(file, content);
             added.add(hash);
             MoreFiles.createParentDirectories(newer);
             Files.writeString(newer, hash + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

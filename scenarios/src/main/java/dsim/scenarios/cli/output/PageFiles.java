@@ -2,6 +2,7 @@ package dsim.scenarios.cli.output;
 
 import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
 import dsim.document.Document;
 import dsim.reports.print.CsvPrinter;
 import dsim.reports.print.JsonPrinter;
@@ -32,9 +33,9 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
         String hashes = data.values().stream().map(PageFiles::hash).collect(Collectors.joining(" "));
         String html = printer.apply(report)
                 .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>");
-        Map<ResultFile, byte[]> files = new LinkedHashMap<>();
-        files.put(page, html.getBytes(StandardCharsets.UTF_8));
-        data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), bytes));
+        Map<ResultFile, ByteSource> files = new LinkedHashMap<>();
+        files.put(page, ByteSource.wrap(html.getBytes(StandardCharsets.UTF_8)));
+        data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), ByteSource.wrap(bytes)));
 
         Iterator<String> outcomes = ResultFile.storeAll(files).iterator();
         console.report(page + outcomes.next());

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.output;
 
+import com.google.common.io.ByteSource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
@@ -36,13 +37,13 @@ record PendingFile(Path target, Path temporary) {
     }
 
     /** Writes the temporary file. It gets the permissions of the target before it gets any content. */
-    void write(byte[] content) throws IOException {
+    void write(ByteSource content) throws IOException {
         try (OutputStream out = Files.newOutputStream(temporary)) {
             PosixFileAttributeView access = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
             if (access != null && Files.exists(target)) {
                 inherit(access, Files.readAttributes(target, PosixFileAttributes.class));
             }
-            out.write(content);
+            content.copyTo(out);
         }
     }
 

@@ -98,14 +98,16 @@ class HuntCommandTest {
     }
 
     @Test
-    void saysWhatBecomesOfTheFilesOfAnEarlierHunt() {
-        String first = hunt("--seeds", "18", "--no-shrink").err();
-        String shrunk = hunt("--seeds", "18").err();
-        String last = hunt("--seeds", "18", "--no-shrink").err();
+    void keepsTheFilesOfAnEarlierHunt() throws IOException {
+        hunt("--seeds", "18", "--no-shrink");
+        String page = Files.readString(directory.resolve(FOUND + ".html"));
 
-        assertEquals(1, first.lines().filter(line -> line.contains(".yaml")).count(), first);
-        assertTrue(shrunk.contains(FOUND + ".yaml replaced"), shrunk);
-        assertTrue(last.contains(FOUND + "-passes.yaml"), last);
+        String shrunk = hunt("--seeds", "18").out();
+
+        assertTrue(shrunk.contains("run " + FOUND + "-2.yaml"), shrunk);
+        assertTrue(Files.exists(directory.resolve(FOUND + "-2-passes.yaml")));
+        assertTrue(Files.exists(directory.resolve(FOUND + "-2.html")));
+        assertEquals(page, Files.readString(directory.resolve(FOUND + ".html")));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.ByteSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class OutputHashesTest {
     void onlyTheOldestOutputsAreForgotten() throws IOException {
         for (int i = 0; i < 25; i++) {
             byte[] content = {(byte) i};
-            hashes().add(Files.write(directory.resolve("file" + i), content), content);
+            hashes().add(Files.write(directory.resolve("file" + i), content), ByteSource.wrap(content));
         }
 
         for (int i = 0; i < 25; i++) {
@@ -32,7 +33,7 @@ class OutputHashesTest {
     @Test
     void aUsersCopyOfAnOutputIsNoOutput() throws IOException {
         byte[] content = {1};
-        hashes().add(directory.resolve("results"), content);
+        hashes().add(directory.resolve("results"), ByteSource.wrap(content));
 
         assertFalse(hashes().contain(Files.write(directory.resolve("baseline"), content)));
     }
@@ -44,7 +45,7 @@ class OutputHashesTest {
         Path file = Files.write(directory.resolve("results"), content);
         OutputHashes command = hashes();
 
-        command.add(file, content);
+        command.add(file, ByteSource.wrap(content));
 
         assertTrue(command.contain(file));
         assertFalse(hashes().contain(file));
