@@ -136,6 +136,10 @@ public enum Behaviour {
     USER_TIMEOUT_AT_FULL_BUFFER(7),
     /** A record has the hashes of a package that {@code -m} finds in the working directory. */
     HASHED_PACKAGES(7),
+    /** With {@code hash: own}, each Python node has its own hash seed, instead of one of eight. */
+    HASH_SEED_PER_NODE(8),
+    /** A group with a {@code link} rule has {@code hash: own} by default. */
+    OWN_HASHES_IN_OVERLAYS(8),
     ;
 
     private final int firstEdition;

@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
  * so.
  *
  * <p>With {@code hash: own}, each Python process gets its own {@code hash()} of strings, and so its own order of sets.
- * dsim uses eight different hash functions, so the ninth process hashes like the first. Each Java process gets its own
- * order of {@code Set.of} and {@code Map.of}.
+ * Each Java process gets its own order of {@code Set.of} and {@code Map.of}.
  */
 public enum Variation {
     SWITCHES("switches", "anywhere", "thread switches"),

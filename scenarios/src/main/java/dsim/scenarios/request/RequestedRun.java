@@ -146,6 +146,9 @@ public record RequestedRun(Workspace workspace, Request request) {
                 && difference.path().equals("stop.done-between")) {
             return Optional.of("the time limit for a large --size");
         }
+        if (isOfAnotherRelease(stored) && isDefaultOfHash(difference)) {
+            return Optional.of("the default of 'hash' in a group with a 'link' rule");
+        }
         boolean isWrittenByDsim = request.edits().stream()
                 .filter(edit -> edit.author() == Edit.Author.DSIM && !RunLength.isSetBy(edit))
                 .anyMatch(edit -> edit.path().equals(difference.path()));
@@ -171,6 +174,13 @@ public record RequestedRun(Workspace workspace, Request request) {
                 && difference.path().matches("(faults|workload).*\\.(starts-by|round-trips)")
                 && request.edits().stream().anyMatch(edit -> edit.path().endsWith(".at"));
         return isKeptTime ? Optional.of("the postponing of a time from --set") : Optional.empty();
+    }
+
+    private boolean isDefaultOfHash(TreeDifference difference) {
+        return difference.wanted().map(FlowText::of).equals(Optional.of("own"))
+                && request.tree().mappingsIn("nodes").entrySet().stream()
+                        .anyMatch(group -> difference.path().equals("nodes." + group.getKey() + ".hash")
+                                && group.getValue().value("hash").isEmpty());
     }
 
     /**

@@ -29,6 +29,14 @@ public final class Values {
         return (T) value;
     }
 
+    /** These values, with another value for one parameter. */
+    public <T> Values with(Parameter<T> field, T value) {
+        return new Values(ImmutableMap.<String, Object>builder()
+                .putAll(byName)
+                .put(field.name(), value)
+                .buildKeepingLast());
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Values that && byName.equals(that.byName);

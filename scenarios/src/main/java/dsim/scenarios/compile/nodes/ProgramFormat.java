@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.algorithm.AlgorithmDefinition;
+import dsim.node.Behaviour;
 import dsim.random.Seed;
 import dsim.scenarios.compile.value.NamedFiles;
 import dsim.scenarios.model.Group;
@@ -94,8 +95,8 @@ public final class ProgramFormat {
             "edition",
             ValueTypes.oneOf(Maps.uniqueIndex(
                     ImmutableList.copyOf(ProgramSettings.Edition.values()), each -> String.valueOf(each.number()))),
-            "7",
-            "the version of the simulated machine; 1 to 6 behave like dsim 0.2.0 to 0.7.0");
+            String.valueOf(ProgramSettings.Edition.NEWEST.number()),
+            "the version of the simulated machine; 1 to 6 behave like dsim 0.2.0 to 0.7.0, and 7 like 0.22.0");
 
     private static final Parameter<Optional<ImmutableList<String>>> LINES = Parameter.of(
             "at",
@@ -123,7 +124,8 @@ public final class ProgramFormat {
             "hash",
             ValueTypes.oneOf(ProgramSettings.Hash.class),
             "shared",
-            "with 'own', each process has its own hash() of strings in Python, or order of Set.of in Java");
+            "with 'own', each process has its own hash() of strings in Python, or order of Set.of in Java;"
+                    + " a group with a 'link' rule has 'own' by default");
     private static final Parameter<Optional<TypePatterns>> MESSAGE_TYPE = Parameter.of(
             "message-type",
             ValueTypes.maybe(new TypePatternsType()),
@@ -152,6 +154,23 @@ public final class ProgramFormat {
         return Stream.of(Language.values())
                 .filter(language -> group.value(language.key()).isPresent())
                 .findFirst();
+    }
+
+    /** Reads the keys of a group that runs a program, and adds their defaults to the group. */
+    static Optional<Values> read(Tree.Mapping group, Scope scope) {
+        boolean namesHash = group.value(HASH.name()).isPresent();
+        Optional<Values> values = keys(languageOf(group).orElseThrow()).read(group, scope);
+        if (namesHash || values.filter(ProgramFormat::needsOwnHashes).isEmpty()) {
+            return values;
+        }
+        group.put(HASH.name(), group.place(), new Tree.Leaf(group.place(), "own", false));
+        return Optional.of(values.orElseThrow().with(HASH, ProgramSettings.Hash.OWN));
+    }
+
+    /** Peers that take their neighbours from a set would all choose the same neighbours if they shared its order. */
+    private static boolean needsOwnHashes(Values values) {
+        return values.get(EDITION).has(Behaviour.OWN_HASHES_IN_OVERLAYS)
+                && values.get(WATCH).stream().anyMatch(rule -> rule.values().containsKey(WatchRule.Key.LINK));
     }
 
     static Parameters keys(Language language) {

@@ -2,9 +2,6 @@ package dsim.scenarios.program.python;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
-import dsim.random.Rng;
-import dsim.random.Seed;
-import dsim.random.StreamKey;
 import dsim.scenarios.program.process.ProcessorLimit;
 import dsim.sim.socket.ProgramException;
 import java.io.IOException;
@@ -34,11 +31,6 @@ public final class Interpreter {
     /** Python 2 can answer it too. It imports no file, since the working directory may have one of any name. */
     private static final String QUESTION = "import sys; print('%d.%d.%d %s %s' % (sys.version_info[:3]"
             + " + ('posix' in sys.builtin_module_names, sys.executable)))";
-
-    /** A child has the hash seed of its server, which decides the order of sets of strings. */
-    private static final int HASH_SEEDS = 4;
-
-    private static final int SERVERS_MAX = 8;
 
     private static final Supplier<Interpreter> INSTALLED = Suppliers.memoize(() -> find(System.getenv()));
     private static final Map<Integer, ForkServer> SERVERS = new HashMap<>();
@@ -110,13 +102,8 @@ public final class Interpreter {
         return INSTALLED.get().executable;
     }
 
-    /**
-     * A server for the runs of a seed.
-     *
-     * @param number from 0; consecutive numbers give different hash seeds
-     */
-    static synchronized ForkServer server(Seed seed, int number) throws IOException {
-        int hashSeed = 1 + (new Rng(StreamKey.of(seed, "hash seed")).below(HASH_SEEDS) + number) % SERVERS_MAX;
+    /** The server whose children have this hash seed. */
+    static synchronized ForkServer server(int hashSeed) throws IOException {
         ForkServer server = SERVERS.get(hashSeed);
         if (server == null) {
             server = new ForkServer(INSTALLED.get().executable, hashSeed);
@@ -126,8 +113,8 @@ public final class Interpreter {
     }
 
     /** A new directory for a run. It {@linkplain #retain retains} the servers until it is released. */
-    static synchronized Path newDirectory(Seed seed) throws IOException {
-        Path directory = server(seed, 0).newDirectory();
+    static synchronized Path newDirectory(int hashSeed) throws IOException {
+        Path directory = server(hashSeed).newDirectory();
         retain(directory);
         return directory;
     }

@@ -47,7 +47,8 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
 
     @Override
     public Session open(Seed seed, List<ProgramNode> nodes) throws IOException {
-        Path directory = Interpreter.newDirectory(seed);
+        HashSeeds hashSeeds = new HashSeeds(seed, nodes);
+        Path directory = Interpreter.newDirectory(hashSeeds.shared());
         Path stacks = Files.createDirectory(directory.resolve("stacks"));
         return new Session() {
             @Override
@@ -57,7 +58,7 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
 
             @Override
             public NodeProcess start(Start start) throws IOException {
-                return fork(start, seed, stacks);
+                return fork(start, hashSeeds.next(start), stacks);
             }
 
             @Override
@@ -76,7 +77,7 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
         };
     }
 
-    private static NodeProcess fork(Start start, Seed seed, Path stacks) throws IOException {
+    private static NodeProcess fork(Start start, int hashSeed, Path stacks) throws IOException {
         PythonNode node = new PythonNode(start.node());
         PythonCommand command = PythonCommand.parse(start.commandLine());
         ImmutableMap<String, Object> setup = ImmutableMap.<String, Object>builder()
@@ -88,7 +89,7 @@ public final class PythonLauncher implements Launcher, CheckerLauncher {
                 .putAll(start.setup())
                 .buildOrThrow();
         return new ShimProcess(
-                Interpreter.server(seed, start.hashNumber()),
+                Interpreter.server(hashSeed),
                 JsonPrinter.line(setup),
                 stacks,
                 "the Python interpreter of " + start.node().name() + " ("

@@ -1,0 +1,103 @@
+package dsim.scenarios.program.python;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import dsim.sim.socket.ProgramException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which Python processes of a run have the same {@code hash()} of a string. */
+class HashSeedsIT {
+
+    private static final String LINK = "watch: [{line: 'add (.*)', link: $1}]";
+
+    private PythonLab lab;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws IOException {
+        PythonLab.assumePython();
+        lab = new PythonLab(directory);
+        lab.write("peer.py", """
+            print("hash", hash("peer"))
+            print("add p1")
+            time.sleep(99)
+            """);
+    }
+
+    private void scenario(String keys, String more) throws IOException {
+        lab.write("s.yaml", "stop: {at: 3s}\nnodes: {p: {python: peer.py, count: 10, " + keys + "}}\n" + more);
+    }
+
+    /** The hashes that the processes print, in the order of their starts. */
+    private List<String> hashes(String command) {
+        Shell.Said said = lab.dsim(command + " --narrate");
+        return Pattern.compile("hash (-?\\d+)")
+                .matcher(said.out())
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "disk: own | 1",
+                "hash: own | 10",
+                LINK + " | 10",
+                LINK + ", hash: shared | 1",
+                LINK + ", edition: 7 | 1",
+                "hash: own, edition: 7 | 8"
+            })
+    void tenNodesHaveSoManyHashes(String keys, long distinct) throws IOException {
+        scenario(keys, "");
+
+        List<String> hashes = hashes("run s.yaml");
+
+        assertThat(hashes).hasSize(10);
+        assertThat(hashes.stream().distinct().count()).isEqualTo(distinct);
+    }
+
+    @Test
+    void aRestartedNodeGetsAnotherHashSeed() throws IOException {
+        scenario(LINK, "faults: [{at: 1s, crash: p1}, {at: 2s, restart: p1}]");
+
+        assertThat(hashes("run s.yaml")).hasSize(11).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theSeedShufflesTheHashSeedsAndTheRecordStoresTheKey() throws IOException {
+        scenario(LINK, "");
+
+        List<String> first = hashes("run s.yaml --seed 1 --out saved");
+
+        assertThat(hashes("run s.yaml --seed 1")).isEqualTo(first);
+        assertThat(hashes("run s.yaml --seed 2")).isNotEqualTo(first);
+        assertThat(Files.readString(lab.directory().resolve("saved/run.json"))).contains("hash: own");
+        assertThat(lab.dsim("replay saved --run-programs").exitCode()).isEqualTo(ExitCode.OK);
+    }
+
+    @Test
+    void serversThatCannotFitIntoMemoryAreRefused() {
+        long eightGibibytes = 8L << 30;
+
+        assertThatCode(() -> HashSeeds.requireMemory(200, eightGibibytes)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> HashSeeds.requireMemory(499, eightGibibytes))
+                .isInstanceOf(ProgramException.class)
+                .hasMessageContaining("hash: shared");
+    }
+}
