@@ -110,8 +110,8 @@ class AlphaAgreementLawTest {
     /** The median of 1,000 other overlays stands for the true median. */
     private void assertAgreement(String study, List<JsonNode> rows, String conclusion) {
         double median =
-                row(study + " --bootstrap 0", 1, 1000).get("alphaQuoted").asDouble();
-        assertShare("interval", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaQuoted", median));
+                row(study + " --bootstrap 0", 1, 1000).get("alphaMedian").asDouble();
+        assertShare("interval", RIGHT_INTERVALS_MIN, rows, row -> contains(row, "alphaMedian", median));
         assertShare(
                 "conclusion",
                 RIGHT_CONCLUSIONS_MIN,

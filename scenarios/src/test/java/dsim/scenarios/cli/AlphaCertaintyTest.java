@@ -60,8 +60,14 @@ class AlphaCertaintyTest {
         }
         assertTrue(rows.at("/3/alphaLaw").isNull());
         List<String> csv = Files.readAllLines(directory.resolve("a.csv"));
-        assertTrue(csv.get(1).matches(".*(,[\\d.]+){2},yes((,[\\d.]+){3})\\2"), csv.get(1));
-        assertTrue(csv.get(4).matches(".*,no,,,(,[\\d.]+){3}"), csv.get(4));
+        List<String> columns = List.of(csv.get(0).split(",", -1));
+        List<String> uniform = List.of(csv.get(4).split(",", -1));
+        assertEquals(
+                "shown alpha",
+                columns.stream().filter(name -> name.contains("alpha")).findFirst().orElseThrow());
+        assertTrue(csv.get(1).matches(".*?((,[\\d.]+){3}),exact,.*,yes\\1,"), csv.get(1));
+        assertEquals("no", uniform.get(columns.indexOf("quoted verdict")));
+        assertEquals("", uniform.get(columns.indexOf("exact law alpha")));
     }
 
     @Test

@@ -37,15 +37,16 @@ class AlphaReportTest {
 
         JsonNode largest = rows().get(rows().size() - 1);
         assertThat(printed).isNotEmpty().allSatisfy(alpha -> alpha.assertIs(largest, "alphaLaw"));
-        assertThat(largest.get("alphaQuoted")).isEqualTo(largest.get("alphaMedian"));
-        assertThat(largest.get("alphaQuotedFit").asString()).isEqualTo("discrete");
+        assertThat(largest.get("alphaShown")).isEqualTo(largest.get("alphaLaw"));
+        assertThat(largest.get("alphaShownFit").asString()).isEqualTo("exact");
+        assertThat(largest.propertyNames()).noneMatch(name -> name.startsWith("alphaQuoted"));
     }
 
     @Test
     void beginsWithTheDiscreteFitWithoutAnExactLaw() {
         String text = measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes 21 --list-limit 10");
 
-        PrintedAlpha.in(text).get(0).assertIs(rows().get(0), "alphaQuoted");
+        PrintedAlpha.in(text).get(0).assertIs(rows().get(0), "alphaShown");
         assertThat(text).doesNotContain("exact");
     }
 
@@ -60,7 +61,7 @@ class AlphaReportTest {
             if (row.hasNonNull("alphaLaw")) {
                 printed.next().assertIs(row, "alphaLaw");
             }
-            printed.next().assertIs(row, "alphaQuoted");
+            printed.next().assertIs(row, "alphaMedian");
         }
     }
 
@@ -97,11 +98,35 @@ class AlphaReportTest {
     }
 
     @Test
-    void leavesTwoVariantsOutOfTheDefaultShortTableButNotOutOfTheData() {
-        String text = measure("--sizes 21 --seeds 1..2 --bootstrap 0 --brief");
+    void theDefaultShortAnswerPutsTheClaimBesideTheTopHalfAndLeavesOtherRulesToTheData() {
+        String text = measure("--sizes 4,21,40,50 --seeds 1..5 --bootstrap 0 --brief");
 
-        assertThat(text).contains("uniform", "k + a").doesNotContain("top-half-exclusive", "capped-random");
-        assertThat(rows().findValuesAsString("rule")).contains("top-half-exclusive", "capped-random");
+        assertThat(text.lines().filter(line -> line.endsWith("evenly spread")).map(line -> line.strip().replaceAll(" {2,}", "|")))
+                .containsExactly(
+                        "4|4.8|8.40|no: evenly spread",
+                        "21|3|3.38|no: evenly spread",
+                        "50|2 to 3|" + Numbers.fixed(rows().at("/3/alphaShown").asDouble(), 2) + "|no: evenly spread");
+        assertThat(text).doesNotContain("uniform", "capped-random", "k + a", "a = -1", "*");
+        assertThat(rows().findValuesAsString("rule")).contains("uniform", "top-half-exclusive", "capped-random");
+        assertThat(rows().findValuesAsString("claim")).startsWith("4.8", "3", "2 to 3", "2 to 3");
+        List<PrintedAlpha> printed = PrintedAlpha.in(text);
+        List<JsonNode> laws = rows().valueStream()
+                .filter(row -> row.hasNonNull("alphaLaw") && row.get("peers").asInt() == 50)
+                .toList();
+        assertThat(printed).hasSize(2);
+        printed.get(0).assertIs(laws.get(0), "alphaShown");
+        printed.get(1).assertIs(laws.get(1), "alphaShown");
+    }
+
+    @Test
+    void withChosenRulesAColumnNamesEachFit() {
+        String text = measure("--attractiveness 0 --sizes 50 --seeds 1..5 --bootstrap 0 --brief");
+
+        assertThat(text)
+                .containsPattern("\n  top-half .* usual ")
+                .containsPattern("\n  uniform .* discrete ")
+                .containsPattern("\n  preferential, a = 0 .* exact ")
+                .contains("\n  capped-random ");
     }
 
     @Tag("proof")

@@ -42,7 +42,7 @@ class FitNamesTest {
         "preferential, 60, overlay.alpha.quoted, run s.yaml, discrete",
         "top-half, 14, overlay.alpha.quoted, run s.yaml, usual",
         "preferential, 14, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, discrete",
-        "top-half, 14, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, usual",
+        "preferential, 9, overlay.alpha.quoted, measure alpha s.yaml --seeds 1..1, usual",
         "preferential, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', discrete",
         "top-half, 14, overlay.alpha.quoted, 'sweep s.yaml --seeds 1..1 --nodes 13,14', usual",
         "preferential, 14, overlay.alpha, 'sweep s.yaml --seeds 1..1 --nodes 13,14', discrete"

@@ -99,7 +99,7 @@ class OneValueTest {
             int seed = random.nextInt(100_000);
             String rule = "--rules " + oneOf(random, "top-half", "top-half-exclusive", "uniform", "preferential")
                     + " --attractiveness 0 --links " + random.nextInt(1, 4) + " --sizes " + random.nextInt(20, 100);
-            return "measure alpha " + oneOf(random, rule, rule, "gossip-lab --sizes " + random.nextInt(6, 13))
+            return "measure alpha " + oneOf(random, rule, rule, "gossip-lab --attach preferential --sizes " + random.nextInt(6, 13))
                     + " --bootstrap 0 --seeds " + seed + ".." + (seed + 2 * random.nextInt(4));
         });
     }
@@ -110,19 +110,17 @@ class OneValueTest {
         String brief = run(command + " --brief");
         String details = run(command + " --details --html r.html --csv r.csv");
 
-        Matcher row = Pattern.compile("(\\*)?(?: +\\d+)? {2,}((\\d+\\.\\d\\d)( ± \\S+| \\(\\S+ to \\S+\\))?) ")
+        Matcher row = Pattern.compile(" {2,}((\\d+\\.\\d\\d)( ± \\S+| \\(\\S+ to \\S+\\))?) +(\\w+)")
                 .matcher(brief);
         assertTrue(row.find(), brief);
         JsonNode json = new ObjectMapper().readTree(read("r.json")).at("/overlays/0");
-        String shown = json.hasNonNull("alphaLaw") ? "alphaLaw" : "alphaQuoted";
-        assertEquals(Double.parseDouble(row.group(3)), json.path(shown).asDouble(0), 0.0051);
-        assertEquals(json.hasNonNull(shown + "Low"), row.group(4) != null);
-        if (row.group(4) != null) {
-            PrintedAlpha.in(row.group(2)).get(0).assertIs(json, shown);
+        String shown = "alphaShown";
+        assertEquals(Double.parseDouble(row.group(2)), json.path(shown).asDouble(0), 0.0051);
+        assertEquals(json.hasNonNull(shown + "Low"), row.group(3) != null);
+        if (row.group(3) != null) {
+            PrintedAlpha.in(row.group(1)).get(0).assertIs(json, shown);
         }
-        assertEquals(
-                row.group(1) == null ? "discrete" : "usual",
-                json.get("alphaQuotedFit").asString());
+        assertEquals(row.group(4), json.get("alphaShownFit").asString());
         assertEquals(json.get("alphaQuoted").asDouble(), firstAlpha(read("r.csv")), 1e-4);
         assertTrue(details.contains(row.group(2)), details);
         String page = read("r.html");

@@ -110,7 +110,7 @@ final class NextStudy {
     }
 
     String explanation() {
-        return "For a clear answer, run the command under \"next\". It " + WordList.of(changes) + ".";
+        return "To learn more, run the command under \"next\". It " + WordList.of(changes) + ".";
     }
 
     /** {@code --sizes} changes the largest group of the scenario, which may consist of servers. */

@@ -42,8 +42,7 @@ record NewLab(Console console, Path name) {
         String lab = name.resolve("lab.yaml").toString();
         console.out().println(name + ": created. Draw its overlay, then measure it at several sizes:");
         console.out().println("  " + console.call().with("run", lab, "--html", "overlay.html"));
-        console.out()
-                .println("  " + console.call().with("measure", "alpha", lab, "--sizes", "20,50", "--seeds", "1..5"));
+        console.out().println("  " + console.call().with("measure", "alpha", lab, "--sizes", "50", "--seeds", "1..5"));
         return ExitCode.OK;
     }
 }

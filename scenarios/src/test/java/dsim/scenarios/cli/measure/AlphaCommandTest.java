@@ -271,8 +271,8 @@ class AlphaCommandTest {
                 bySeed,
                 all.get("alphas").valueStream().mapToDouble(JsonNode::asDouble).toArray(),
                 1e-9);
-        assertEquals(single[0], all.get("alphaQuotedLow").asDouble(), 1e-9);
-        assertEquals(single[4], all.get("alphaQuotedHigh").asDouble(), 1e-9);
+        assertEquals(single[0], all.get("alphaMedianLow").asDouble(), 1e-9);
+        assertEquals(single[4], all.get("alphaMedianHigh").asDouble(), 1e-9);
         assertEquals(single[2], all.get("alphaMedian").asDouble(), 1e-9);
         assertEquals(
                 Arrays.stream(single)
@@ -308,7 +308,7 @@ class AlphaCommandTest {
                 .out()
                 .replace('\u00a0', ' ');
 
-        assertTrue(text.contains("  preferential, a = -1  ") && text.contains("  top-half-exclusive *  "), text);
+        assertTrue(text.contains("  preferential, a = -1  ") && text.contains("  top-half-exclusive  "), text);
     }
 
     /** The degrees of 200 peers. With 100 samples they pass for a power law, and with 1,000 samples they do not. */

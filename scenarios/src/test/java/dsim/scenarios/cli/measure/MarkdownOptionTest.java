@@ -96,7 +96,7 @@ class MarkdownOptionTest {
         elections --sizes 6                                                     ; | Bully | m² + m | 42 |
         elections ring --sizes 7 --seeds 1..1                                   ; | 7 | 1/1 | 14 |
         alpha --rules top-half --sizes 4,21                                     ; | 8.40 |
-        alpha degrees.txt --bootstrap 0                                         ; | degrees.txt | 12 |
+        alpha degrees.txt --bootstrap 0                                         ; | 12 | 1.99 |
         powerlaw degrees.txt --bootstrap 0                                      ; | values | 12, 5 distinct
         distribution --sizes 4 --runs 1 --file-size 15Gbit --server-up 30Mbps   ; | 4 | 2,000 |
         """)
@@ -113,7 +113,7 @@ class MarkdownOptionTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         elections --sizes 4                   ; | ring + ACKs |
-        alpha --rules top-half --sizes 4,21   ; | usual |
+        alpha --rules top-half --sizes 4,21   ; | discrete fit |
         powerlaw degrees.txt --bootstrap 0    ; | LR exponential |
         """)
     void selectsTheTablesOfTheShortAnswerOnlyWithBrief(String study, String detail) {

@@ -80,7 +80,7 @@ class NextStudyIT {
         JsonNode study = study("s.yaml --seeds 1..2");
 
         assertTrue(study.at("/overlays/0/alphaShown").isNull());
-        assertFalse(study.at("/overlays/0/alphaQuoted").isNull());
+        assertTrue(study.at("/overlays/0/alphaUsual").isNumber());
         assertEquals("untested", study.at("/overlays/0/verdictQuoted").asString());
         assertEquals(List.of(), next(study));
     }

@@ -172,9 +172,9 @@ class ProgramOverlayIT {
 
         JsonNode overlays = JsonMapper.shared().readTree(study.out()).required("overlays");
         assertEquals(
-                2,
+                1,
                 overlays.valueStream()
-                        .filter(row -> row.hasNonNull("alphaQuotedLow"))
+                        .filter(row -> row.hasNonNull("alphaMedianLow"))
                         .filter(row -> row.path("alphaLawLow").asDouble(9) < 3
                                 && row.path("alphaLawHigh").asDouble(0) > 3)
                         .count());
