@@ -2,14 +2,14 @@ package dsim.reports.graphfile;
 
 import com.google.common.collect.ImmutableList;
 
-/** Thrown if several pairs of columns in a table could contain the two ends of its edges. */
+/** Thrown if the values of a table do not show which columns contain the two ends of its edges. */
 public final class AmbiguousEndsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
     private final ImmutableList<String> choices;
 
     AmbiguousEndsException(int line, String remark, ImmutableList<String> choices) {
-        super("line " + line + ": more than two columns could be the ends of an edge" + remark);
+        super("line " + line + ": it is unclear which columns contain the ends of the edges" + remark);
         this.choices = choices;
     }
 

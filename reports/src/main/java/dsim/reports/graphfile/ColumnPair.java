@@ -74,11 +74,11 @@ final class ColumnPair {
         return left.isKey() || right.isKey();
     }
 
-    boolean hasNames() {
+    private boolean hasNames() {
         return !left.isNumeric() && !right.isNumeric();
     }
 
-    int fewestValues() {
+    private int fewestValues() {
         return Math.min(left.distinct(), right.distinct());
     }
 
@@ -130,12 +130,8 @@ final class ColumnPair {
         return hasSameNodes() && isPlausible();
     }
 
-    boolean mayBeTree() {
+    private boolean mayBeTree() {
         return loops == 0 && distinct() == left.cells.size() + 1;
-    }
-
-    boolean hasOneWeakSignAtMost() {
-        return evidence <= 1;
     }
 
     boolean isPlausible() {

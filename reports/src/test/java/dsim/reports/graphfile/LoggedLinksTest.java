@@ -54,6 +54,11 @@ class LoggedLinksTest {
                 "localhost:600#",
                 "127.0.0.1:600#",
                 "0.0.0.0:600#",
+                "127.0.0.1 : 600#",
+                "127.0.0.1: 600#",
+                "localhost 600#",
+                "127.0.0.1 port 600#",
+                "['127.0.0.1', 600#]",
                 "('127.0.0.1', 600#)",
                 "('localhost', 600#)",
                 "('0.0.0.0', 600#)",
@@ -123,6 +128,20 @@ class LoggedLinksTest {
     @Test
     void warnsIfAFullStopBecomesPartOfAName() {
         assertTrue(read(triangleWithTail("p#", "p#.") + "~p4 knows p1").doubt().isPresent());
+    }
+
+    /** A star with three leaves. Only a port belongs to the host before it. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10.0.0.1 knows {10.0.0.5: 1, 10.0.0.6: 1, 10.0.0.7: 2000}",
+                "10.0.0.1 knows 10.0.0.5 10.0.0.6 7",
+                "10.0.0.1 : 6001 knows 10.0.0.5 : 6001, 10.0.0.5 : 6002, lab.example.org 6001",
+                "6001 knows localhost 6002 6003 6004",
+                "6001 knows [['127.0.0.1', 6002], ['127.0.0.1', 6003], ['127.0.0.1', 6004]]"
+            })
+    void joinsEachHostWithItsPortsOnly(String log) {
+        assertEquals(List.of(1, 1, 1, 3), degrees(read(log)));
     }
 
     @Test

@@ -61,13 +61,14 @@ class AlphaCertaintyTest {
         assertTrue(rows.at("/3/alphaLaw").isNull());
         List<String> csv = Files.readAllLines(directory.resolve("a.csv"));
         List<String> columns = List.of(csv.get(0).split(",", -1));
-        List<String> uniform = List.of(csv.get(4).split(",", -1));
         assertEquals(
                 "shown alpha",
-                columns.stream().filter(name -> name.contains("alpha")).findFirst().orElseThrow());
+                columns.stream()
+                        .filter(name -> name.contains("alpha"))
+                        .findFirst()
+                        .orElseThrow());
         assertTrue(csv.get(1).matches(".*?((,[\\d.]+){3}),exact,.*,yes\\1,"), csv.get(1));
-        assertEquals("no", uniform.get(columns.indexOf("quoted verdict")));
-        assertEquals("", uniform.get(columns.indexOf("exact law alpha")));
+        assertTrue(csv.get(4).endsWith(",no,,,,"), csv.get(4));
     }
 
     @Test

@@ -101,7 +101,9 @@ class AlphaReportTest {
     void theDefaultShortAnswerPutsTheClaimBesideTheTopHalfAndLeavesOtherRulesToTheData() {
         String text = measure("--sizes 4,21,40,50 --seeds 1..5 --bootstrap 0 --brief");
 
-        assertThat(text.lines().filter(line -> line.endsWith("evenly spread")).map(line -> line.strip().replaceAll(" {2,}", "|")))
+        assertThat(text.lines()
+                        .filter(line -> line.endsWith("evenly spread"))
+                        .map(line -> line.strip().replaceAll(" {2,}", "|")))
                 .containsExactly(
                         "4|4.8|8.40|no: evenly spread",
                         "21|3|3.38|no: evenly spread",

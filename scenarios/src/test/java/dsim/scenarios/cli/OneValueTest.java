@@ -99,7 +99,8 @@ class OneValueTest {
             int seed = random.nextInt(100_000);
             String rule = "--rules " + oneOf(random, "top-half", "top-half-exclusive", "uniform", "preferential")
                     + " --attractiveness 0 --links " + random.nextInt(1, 4) + " --sizes " + random.nextInt(20, 100);
-            return "measure alpha " + oneOf(random, rule, rule, "gossip-lab --attach preferential --sizes " + random.nextInt(6, 13))
+            return "measure alpha "
+                    + oneOf(random, rule, rule, "gossip-lab --attach preferential --sizes " + random.nextInt(6, 13))
                     + " --bootstrap 0 --seeds " + seed + ".." + (seed + 2 * random.nextInt(4));
         });
     }
@@ -121,11 +122,11 @@ class OneValueTest {
             PrintedAlpha.in(row.group(1)).get(0).assertIs(json, shown);
         }
         assertEquals(row.group(4), json.get("alphaShownFit").asString());
-        assertEquals(json.get("alphaQuoted").asDouble(), firstAlpha(read("r.csv")), 1e-4);
-        assertTrue(details.contains(row.group(2)), details);
+        assertEquals(json.get(shown).asDouble(), firstAlpha(read("r.csv")), 1e-4);
+        assertTrue(details.contains(row.group(1)), details);
         String page = read("r.html");
         assertTrue(
-                page.substring(0, page.lastIndexOf("More charts and tables")).contains(">" + row.group(2) + "</td>"));
+                page.substring(0, page.lastIndexOf("More charts and tables")).contains(">" + row.group(1) + "</td>"));
     }
 
     private static double firstAlpha(String csv) {

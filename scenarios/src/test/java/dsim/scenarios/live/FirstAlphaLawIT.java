@@ -71,9 +71,14 @@ class FirstAlphaLawIT {
                     "measure alpha saved --bootstrap 0",
                     "measure alpha overlay.graphml --bootstrap 0",
                     "measure alpha --live --seeds seeds.txt --bootstrap 0")) {
-                assertThat(first(IN_SENTENCE, json(command).get("answer").toString()))
-                        .as(command)
-                        .isEqualTo(alpha);
+                JsonNode report = json(command);
+                String answer = report.get("answer").toString();
+                if (report.at("/overlays/0/verdictQuoted").asString("").equals("no")) {
+                    assertThat(answer).doesNotContainPattern(IN_SENTENCE);
+                    assertThat(report.at("/overlays/0/alphaUsual").asDouble()).isCloseTo(alpha, within(0.0051));
+                } else {
+                    assertThat(first(IN_SENTENCE, answer)).as(command).isEqualTo(alpha);
+                }
             }
         }
         assertThat(first(IN_TABLE, dsim("sweep " + scenario + " --seeds 7 --brief")))

@@ -40,7 +40,7 @@ record NewLab(Console console, Path name) {
     /** Prints the commands that measure an overlay, and returns the exit code. */
     int inviteToMeasure() {
         String lab = name.resolve("lab.yaml").toString();
-        console.out().println(name + ": created. Draw its overlay, then measure it at several sizes:");
+        console.out().println(name + ": created. Draw its overlay, then measure it with five seeds:");
         console.out().println("  " + console.call().with("run", lab, "--html", "overlay.html"));
         console.out().println("  " + console.call().with("measure", "alpha", lab, "--sizes", "50", "--seeds", "1..5"));
         return ExitCode.OK;

@@ -227,14 +227,14 @@ class LoggedSampleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1~1~2~2~5, true", "1~1~2~2~4, false", "degree~1~1~2~2~5, false", "degree~1~2~3~5~9, true"})
-    void warnsOfADegreeThatNoPeerCanHave(String text, boolean isDoubtful) throws IOException {
+    @CsvSource({"1~1~2~2~5, true", "1~1~2~2~4, false", "degree~1~1~2~2~5, true", "degree~1~2~3~5~9, true"})
+    void alphaRefusesADegreeThatNoPeerCanHave(String text, boolean isRefused) throws IOException {
         write(text);
 
         Shell.Said said = measure("alpha", "");
 
-        assertEquals(5, json(said).at("/overlays/0/peers").asInt());
-        assertEquals(isDoubtful, said.err().contains("--line"), said.err());
+        assertEquals(isRefused ? ExitCode.USAGE : ExitCode.OK, said.exitCode(), said.err());
+        assertEquals(isRefused, said.err().contains("measure powerlaw"), said.err());
         assertEquals("", measure("powerlaw", "").err());
     }
 

@@ -1,7 +1,6 @@
 package dsim.scenarios.cli.measure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.scenarios.cli.console.ExitCode;
@@ -112,6 +111,28 @@ class NextStudyIT {
         JsonNode study = study("s.yaml --seeds 1..2");
 
         assertEquals("untested", study.at("/overlays/0/verdictQuoted").asString());
+        assertEquals(List.of(), next(study));
+    }
+
+    @Test
+    void theAdvisedCommandSavesTheSameFiles() throws IOException {
+        peers("", "");
+
+        String command = next(study("s.yaml --seeds 1..2 --csv a.csv --html b.html --svg c.svg"))
+                .get(0);
+
+        assertTrue(command.contains("--csv a.csv --html b.html --svg c.svg"), command);
+    }
+
+    /** The joins overlap, but no spacing would cure a rule that always takes the first two peers. */
+    @Test
+    void hubsGetNoCommand() throws IOException {
+        peers("time.sleep(1.5)", "");
+        lab.write("server.py", SERVER.replace("choice(ends)", "choice(sorted(set(ends), key=int)[:2])"));
+
+        JsonNode study = study("s.yaml --seeds 1..5 --sizes 40 --set nodes.p.hash=shared");
+
+        assertEquals("no", study.at("/overlays/0/verdictQuoted").asString());
         assertEquals(List.of(), next(study));
     }
 

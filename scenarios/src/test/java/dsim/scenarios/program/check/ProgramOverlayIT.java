@@ -72,6 +72,17 @@ class ProgramOverlayIT {
         return JsonMapper.shared().readTree(said.out());
     }
 
+    /** A pattern finds all neighbours in a saved log only if their line is whole. */
+    @ParameterizedTest
+    @CsvSource({"--narrate", "--narrate --brief", "--log columns"})
+    void aLongLineStaysWholeOutsideATerminal(String option) throws IOException {
+        peers(2, "print('knows', *range(6001, 6031))", "", "");
+
+        assertTrue(Pattern.compile("knows( \\d{4}){30}")
+                .matcher(lab.dsim("run s.yaml " + option).out())
+                .find());
+    }
+
     /** p1 names the others before they have started. */
     @Test
     void findsANeighbourByNameIdentityAddressOrPort() throws IOException {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Which Python processes of a run have the same {@code hash()} of a string. */
 class HashSeedsIT {
@@ -89,6 +90,33 @@ class HashSeedsIT {
         assertThat(hashes("run s.yaml --seed 2")).isNotEqualTo(first);
         assertThat(Files.readString(lab.directory().resolve("saved/run.json"))).contains("hash: own");
         assertThat(lab.dsim("replay saved --run-programs").exitCode()).isEqualTo(ExitCode.OK);
+    }
+
+    /** The record has three peers, of which p3 crashes. Here, p1 links to a peer only if their hashes differ. */
+    @ParameterizedTest
+    @CsvSource({"'', 1", "' --set nodes.p.hash=shared', 0"})
+    void measureAlphaGivesAnOldRecordTheNewDefault(String options, int links) throws IOException {
+        Files.copy(
+                Path.of("src/test/resources/releases/0.17.0/files/dead-peer/run.json"),
+                Files.createDirectory(lab.directory().resolve("old")).resolve("run.json"));
+        lab.write("peer.py", """
+            own = socket.socket(type=socket.SOCK_DGRAM)
+            own.bind(("127.0.0.1", 6000 + int(sys.argv[1])))
+            own.sendto(b"%d" % hash("peer"), ("127.0.0.1", 6001))
+            while True:
+                theirs, sender = own.recvfrom(99)
+                if int(theirs) != hash("peer"):
+                    print("add", sender)
+            """);
+
+        Shell.Said said = lab.dsim("measure alpha old --run-programs --seeds 1..1 --json" + options);
+
+        assertThat(JsonMapper.shared()
+                        .readTree(said.out())
+                        .at("/overlays/0/edges")
+                        .asInt(-1))
+                .as(said.err())
+                .isEqualTo(links);
     }
 
     @Test
