@@ -3,6 +3,7 @@ package dsim.document;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ public record Table(
         }
     }
 
-    /** Rows that are computed when they are first read. */
+    /** Rows whose list is made when it is first read. */
     private static final class Deferred extends AbstractList<ImmutableList<Value>> {
 
         private final Supplier<List<ImmutableList<Value>>> rows;
@@ -127,9 +128,14 @@ public record Table(
                     ImmutableList.copyOf(Iterables.transform(records, this::row)));
         }
 
-        /** The table, whose values are computed when they are first read. For tables that only some formats show. */
+        /** The table, which computes a row whenever it is read. For large tables that only some formats show. */
         public Table deferred() {
-            return new Table(key, title, ImmutableList.copyOf(columns), leading, new Deferred(() -> build().rows()));
+            return new Table(
+                    key,
+                    title,
+                    ImmutableList.copyOf(columns),
+                    leading,
+                    new Deferred(() -> Lists.transform(ImmutableList.copyOf(records), this::row)));
         }
 
         private ImmutableList<Value> row(R each) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import dsim.document.Column;
 import dsim.document.Document;
+import dsim.document.Section;
 import dsim.document.Table;
 import dsim.document.Value;
 import java.io.StringWriter;
@@ -13,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Prints the data of a document as CSV (RFC 4180): a header line, numbers with full precision, lines terminated by CR
@@ -31,21 +32,31 @@ public final class CsvPrinter {
 
     /** The content of the CSV file. */
     public static String print(Document document) {
-        return document.data()
-                .map(CsvPrinter::print)
-                .orElseGet(() -> document.sections().stream()
-                        .filter(Table.class::isInstance)
-                        .map(section -> print((Table) section))
-                        .collect(Collectors.joining("\r\n")));
+        StringBuilder csv = new StringBuilder();
+        print(document, csv::append);
+        return csv.toString();
     }
 
-    private static String print(Table table) {
+    /** Passes the content of the CSV file on, line by line. */
+    public static void print(Document document, Consumer<String> lines) {
+        String separator = "";
+        for (Section section : document.data().<List<Section>>map(List::of).orElse(document.sections())) {
+            if (section instanceof Table table) {
+                lines.accept(separator);
+                print(table, lines);
+                separator = "\r\n";
+            }
+        }
+    }
+
+    private static void print(Table table, Consumer<String> lines) {
+        List<Map<String, String>> partsOfColumns = parts(table);
         List<String> headings = new ArrayList<>();
         List<Function<ImmutableList<Value>, Value>> cells = new ArrayList<>();
         for (int i = 0; i < table.columns().size(); i++) {
             int index = i;
             Column column = table.columns().get(i);
-            Map<String, String> parts = parts(table, i);
+            Map<String, String> parts = partsOfColumns.get(i);
             if (parts.isEmpty()) {
                 headings.add(column.name().isEmpty() ? column.key() : column.heading());
                 cells.add(row -> row.get(index));
@@ -62,17 +73,23 @@ public final class CsvPrinter {
         CsvWriter csv = CsvWriter.builder().bufferSize(0).build(text);
         csv.writeRecord(Lists.transform(headings, CsvPrinter::withoutFormula));
         for (ImmutableList<Value> row : table.rows()) {
+            lines.accept(text.toString());
+            text.getBuffer().setLength(0);
             csv.writeRecord(Lists.transform(cells, cell -> withoutFormula(ValueText.exact(cell.apply(row)))));
         }
-        return text.toString();
+        lines.accept(text.toString());
     }
 
-    /** The names and units of the parts of the totals in a column. */
-    private static Map<String, String> parts(Table table, int column) {
-        Map<String, String> parts = new TreeMap<>();
+    /** The names and units of the parts of the totals in each column. */
+    private static List<Map<String, String>> parts(Table table) {
+        List<Map<String, String>> parts = new ArrayList<>();
+        table.columns().forEach(column -> parts.add(new TreeMap<>()));
         for (ImmutableList<Value> row : table.rows()) {
-            if (row.get(column) instanceof Value.Total total) {
-                total.parts().forEach((part, number) -> parts.put(part, number.unit()));
+            for (int i = 0; i < row.size(); i++) {
+                Map<String, String> ofColumn = parts.get(i);
+                if (row.get(i) instanceof Value.Total total) {
+                    total.parts().forEach((part, number) -> ofColumn.put(part, number.unit()));
+                }
             }
         }
         return parts;

@@ -2,6 +2,7 @@ package dsim.reports.print;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dsim.document.Answer;
@@ -22,11 +23,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Prints a document as a JSON object. Numbers have full precision. */
 public final class JsonPrinter {
 
     private static final String INDENT = "  ";
+    private static final int PIECE_LENGTH = 1 << 16;
 
     /** The limit up to which a double represents every integer. */
     private static final double WHOLE_MAX = 1L << 53;
@@ -36,6 +39,18 @@ public final class JsonPrinter {
     /** The document as JSON in several lines. */
     public static String print(Document document) {
         return print(object(document));
+    }
+
+    /** Passes the JSON of a document on in pieces, so that a large table is never in memory as a whole. */
+    public static void print(Document document, Consumer<String> pieces) {
+        StringBuilder json = new StringBuilder();
+        print(object(document), "\n", INDENT, json, () -> {
+            if (json.length() > PIECE_LENGTH) {
+                pieces.accept(json.toString());
+                json.setLength(0);
+            }
+        });
+        pieces.accept(json.append('\n').toString());
     }
 
     /**
@@ -132,7 +147,7 @@ public final class JsonPrinter {
     }
 
     private static List<Map<String, Object>> rows(Table table) {
-        return table.rows().stream().map(row -> row(table, row)).toList();
+        return Lists.transform(table.rows(), row -> row(table, row));
     }
 
     private static Map<String, Object> row(Table table, ImmutableList<Value> row) {
@@ -210,19 +225,19 @@ public final class JsonPrinter {
     /** Maps, lists, strings, numbers and booleans as JSON in several lines, terminated by a line end. */
     public static String print(Object value) {
         StringBuilder json = new StringBuilder();
-        print(value, "\n", INDENT, json);
+        print(value, "\n", INDENT, json, () -> {});
         return json.append('\n').toString();
     }
 
     /** Prints a value as JSON, in one line without a line end. */
     public static String line(Object value) {
         StringBuilder json = new StringBuilder();
-        print(value, "", "", json);
+        print(value, "", "", json, () -> {});
         return json.toString();
     }
 
     /** Appends a value. Lists without maps are printed on one line. */
-    private static void print(Object value, String lineEnd, String indent, StringBuilder json) {
+    private static void print(Object value, String lineEnd, String indent, StringBuilder json, Runnable afterItem) {
         if (value instanceof Map<?, ?> map) {
             String inner = lineEnd + indent;
             String separator = inner;
@@ -231,7 +246,7 @@ public final class JsonPrinter {
                 json.append(separator);
                 quote(entry.getKey().toString(), json);
                 json.append(": ");
-                print(entry.getValue(), inner, indent, json);
+                print(entry.getValue(), inner, indent, json, afterItem);
                 separator = "," + inner;
             }
             json.append(map.isEmpty() ? "" : lineEnd).append('}');
@@ -242,14 +257,16 @@ public final class JsonPrinter {
             json.append('[');
             for (Object item : list) {
                 json.append(separator);
-                print(item, inner, indent, json);
+                print(item, inner, indent, json, afterItem);
+                afterItem.run();
                 separator = "," + inner;
             }
             json.append(list.isEmpty() || isFlat ? "" : lineEnd).append(']');
         } else if (value instanceof String text) {
             quote(text, json);
         } else if (value instanceof Optional<?> maybe) {
-            maybe.ifPresentOrElse(present -> print(present, lineEnd, indent, json), () -> json.append("null"));
+            maybe.ifPresentOrElse(
+                    present -> print(present, lineEnd, indent, json, afterItem), () -> json.append("null"));
         } else if (value instanceof Double number) {
             json.append(Double.isFinite(number) ? Numbers.exact(number) : "null");
         } else {

@@ -1,14 +1,12 @@
 package dsim.scenarios.cli.output;
 
 import com.google.common.collect.Iterables;
-import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import dsim.document.Document;
 import dsim.reports.print.CsvPrinter;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.cli.console.Console;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,20 +20,29 @@ import java.util.stream.Collectors;
 public record PageFiles(Console console, ResultFile page, Function<Document, String> printer, boolean hasCsv) {
 
     public void write(Document report) {
+        try (SpooledText json = new SpooledText();
+                SpooledText csv = new SpooledText()) {
+            Map<String, ByteSource> data = new LinkedHashMap<>();
+            JsonPrinter.print(report, json);
+            data.put(".json", json.bytes());
+            if (hasCsv) {
+                CsvPrinter.print(report, csv);
+                data.put(".csv", csv.bytes());
+            }
+            write(report, data);
+        }
+    }
+
+    private void write(Document report, Map<String, ByteSource> data) {
         String before = page.content()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");
-        Map<String, byte[]> data = new LinkedHashMap<>();
-        data.put(".json", JsonPrinter.print(report).getBytes(StandardCharsets.UTF_8));
-        if (hasCsv) {
-            data.put(".csv", CsvPrinter.print(report).getBytes(StandardCharsets.UTF_8));
-        }
         String hashes = data.values().stream().map(PageFiles::hash).collect(Collectors.joining(" "));
         String html = printer.apply(report)
                 .replaceFirst("<title>", "<meta name=\"data-files\" content=\"" + hashes + "\">\n<title>");
         Map<ResultFile, ByteSource> files = new LinkedHashMap<>();
         files.put(page, ByteSource.wrap(html.getBytes(StandardCharsets.UTF_8)));
-        data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), ByteSource.wrap(bytes)));
+        data.forEach((ending, bytes) -> files.put(beside(ending, bytes, before), bytes));
 
         Iterator<String> outcomes = ResultFile.storeAll(files).iterator();
         console.report(page + outcomes.next());
@@ -47,10 +54,10 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
     }
 
     /** The first file beside the page that is free, or belongs to the page. */
-    private ResultFile beside(String ending, byte[] bytes, String pageBefore) {
+    private ResultFile beside(String ending, ByteSource bytes, String pageBefore) {
         ResultFile file = page.withEnding(ending);
         for (int number = 2;
-                file.isTakenUnless(old -> pageBefore.contains(hash(old)) || Arrays.equals(old, bytes));
+                file.isTakenUnlessHash(old -> pageBefore.contains(old) || old.equals(hash(bytes)));
                 number++) {
             file = page.withEnding("-" + number + ending);
         }
@@ -65,7 +72,7 @@ public record PageFiles(Console console, ResultFile page, Function<Document, Str
         }
     }
 
-    private static String hash(byte[] content) {
-        return Hashing.sha256().hashBytes(content).toString();
+    private static String hash(ByteSource content) {
+        return ResultFile.hash(content).orElseThrow();
     }
 }
