@@ -39,7 +39,8 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
                         () -> Runtime.getRuntime().addShutdownHook(hook));
     }
 
-    private void stop() {
+    /** Stops the run as Ctrl-C does. */
+    public void stop() {
         isWanted = true;
         stopping.run();
     }

@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -15,7 +16,22 @@ import java.util.Locale;
 final class StandardOutput extends OutputStream {
 
     private final OutputStream file = new FileOutputStream(FileDescriptor.out);
-    private boolean isClosed;
+    private volatile boolean isClosed;
+
+    /** A writer to the standard output of the process. */
+    static final class Writer extends PrintWriter {
+
+        private final StandardOutput stream;
+
+        Writer(StandardOutput stream) {
+            super(ConsoleWriter.of(stream, "stdout"), /* autoFlush= */ false);
+            this.stream = stream;
+        }
+
+        boolean hasReaderGone() {
+            return stream.isClosed;
+        }
+    }
 
     @Override
     public void write(int single) throws IOException {
