@@ -86,7 +86,7 @@ def merkle_root(hashes: list[bytes]) -> bytes:
 
 def own_height(run: Any) -> str:
     """The student's cell in the class list, if there is one."""
-    text = "".join(cell for column, cell in run.cells.items() if column.lower() == "height")
+    text: str = run.cells.get("height", "")
     number = re.fullmatch(r"(\d+)(?:[.,]00?)?", text)  # a spreadsheet may write 1291.0
     return str(int(number[1])) if number else text
 

@@ -21,6 +21,7 @@ expect:
 measure: [clock.skew, clock.offset]
 
 sweep:
+  seeds: 1..1
   vary:
     nodes.master.params.average: [correct, master-left-out, sign-reversed]
     nodes.slave.params.adjust: [step, none]

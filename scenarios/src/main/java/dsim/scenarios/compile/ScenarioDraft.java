@@ -150,7 +150,12 @@ public final class ScenarioDraft {
 
     /** Replaces the paths of programs and checkers, so that the scenario can be saved in another directory. */
     public ScenarioDraft withPaths(UnaryOperator<String> replacement) {
-        return new ScenarioDraft(ProgramPaths.map(tree.copy(), replacement), keys, compiler);
+        return edited(copy -> ProgramPaths.map(copy, replacement));
+    }
+
+    /** Edits a copy of the whole scenario. */
+    public ScenarioDraft edited(UnaryOperator<Tree.Mapping> edit) {
+        return new ScenarioDraft(edit.apply(tree.copy()), keys, compiler);
     }
 
     /** Parses a value that is written in one line. */

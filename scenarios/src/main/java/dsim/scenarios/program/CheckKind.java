@@ -41,6 +41,16 @@ public interface CheckKind extends Gap.Reader {
         return false;
     }
 
+    /** Whether the check holds only if a node does not print certain lines. */
+    default boolean forbidsLinesOf(Address node) {
+        return false;
+    }
+
+    /** Whether the check asks a node for this line. */
+    default boolean demands(Address node, String line) {
+        return false;
+    }
+
     /** The kind of fact that the check reads, if it reads facts. */
     default Optional<WatchRule.Key> neededFact() {
         return Optional.empty();

@@ -41,6 +41,17 @@ final class CommandWords {
         return words;
     }
 
+    /** The line from the first word on that is not {@code NAME=VALUE}. */
+    static String withoutVariables(String line) {
+        String rest = line.stripLeading();
+        StringBuilder word = new StringBuilder();
+        int at = 0;
+        while (at < rest.length() && !Character.isWhitespace(rest.charAt(at))) {
+            at = append(rest, at, word);
+        }
+        return VARIABLE.matcher(word).matches() ? withoutVariables(rest.substring(at)) : rest;
+    }
+
     /** Appends a character or a quoted text, and returns the position behind it. */
     private static int append(String line, int at, StringBuilder word) {
         char first = line.charAt(at);

@@ -67,6 +67,11 @@ public final class DrawnNumbers {
                         .orElse(found.group()));
     }
 
+    /** Whether a command line has a placeholder of this name, in any letter case. */
+    public static boolean has(String command, String name) {
+        return PLACEHOLDER.matcher(command).results().anyMatch(found -> Ascii.equalsIgnoreCase(name, found.group(1)));
+    }
+
     private static String wholeNumber(String column, String cell) {
         StringBuilder ascii = new StringBuilder(); // East Asian keyboards type full-width digits
         cell.chars()

@@ -19,6 +19,8 @@ public record Gap(String node, Kind kind, ImmutableSet<WatchRule.Key> facts, Str
     public enum Kind {
         /** Facts may be missing. A violation among the other facts still counts. */
         MISSING,
+        /** A program has exited with an error, so its later facts and lines are missing. */
+        EXIT,
         /** The end of a line is missing, also for the checks that read lines without rules. */
         CUT_LINE,
         /** Other facts may have been misread, so not even a violation is certain. */

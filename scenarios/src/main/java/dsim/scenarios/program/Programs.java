@@ -115,6 +115,9 @@ public interface Programs extends AutoCloseable {
      */
     Checker.Result check(Checker<?> checker, List<Checker.Line> lines, FaultReport faults);
 
+    /** Whether the verdict of a {@linkplain #check checker} may depend on more than the hashed files and the run. */
+    boolean hasCheckerReadUnhashed();
+
     /** Called after the run. */
     Findings findings();
 

@@ -35,6 +35,12 @@ public record Template(String text) {
         });
     }
 
+    /** This command line without the environment variables at its beginning. */
+    public String withoutVariables() {
+        return CommandWords.withoutVariables(
+                PLACEHOLDER.matcher(text).replaceAll(found -> found.group().replace(" ", "")));
+    }
+
     /** The text for a node, where no ports are known. */
     public String expand(String node, int number, int groupSize) {
         return expand(node, number, groupSize, other -> {

@@ -12,12 +12,14 @@ import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.storage.Build;
+import dsim.scenarios.storage.Origin;
 import dsim.scenarios.storage.StoredJournal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +38,11 @@ public final class JournalReport {
      * @throws BrokenRecordException if the journal is invalid, or of a later release than the reader
      */
     public static Document of(Path file, Build reader) throws IOException, BrokenRecordException {
-        StoredJournal journal;
+        Origin origin;
         try (InputStream content = Files.newInputStream(file)) {
-            journal = StoredJournal.read(content);
+            origin = StoredJournal.origin(content);
         }
-        journal.origin().requireReadableBy(reader);
+        origin.requireReadableBy(reader);
         List<RunSummary> runs = new ArrayList<>();
         Table.Builder metrics = Table.titled(
                 "metrics",
@@ -49,9 +51,12 @@ public final class JournalReport {
                 Column.words("digest", "digest"),
                 Column.words("name", "name"),
                 Column.numbers("value", "value", ""));
-        for (Map<?, ?> stored : journal.runs()) {
-            RunSummary run = RunSummary.parse(stored);
-            runs.add(run);
+        try (InputStream content = Files.newInputStream(file)) {
+            for (Iterator<Map<?, ?>> stored = StoredJournal.runs(content).iterator(); stored.hasNext(); ) {
+                runs.add(RunSummary.parse(stored.next()));
+            }
+        }
+        for (RunSummary run : runs) {
             run.metrics()
                     .forEach((name, value) ->
                             metrics.row(RunReport.seed(run.seed()), run.digest(), name, Value.of(value, 3)));
@@ -68,7 +73,7 @@ public final class JournalReport {
                                 .collect(Collectors.joining("; ")))
                 .build();
         return new Document(
-                "Journal of " + Numbers.counted(runs.size(), "run") + " by " + journal.origin(),
+                "Journal of " + Numbers.counted(runs.size(), "run") + " by " + origin,
                 Status.INCONCLUSIVE,
                 "not repeated: a journal does not contain its scenario; 'sweep' runs it again",
                 ImmutableList.of(table, answer(runs)),

@@ -2,19 +2,25 @@ package dsim.scenarios.storage;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
+import com.google.common.io.FileBackedOutputStream;
 import dsim.document.Numbers;
 import dsim.random.Seed;
 import dsim.reports.print.JsonPrinter;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.program.Checker;
 import dsim.scenarios.program.process.ProgramVersion;
 import dsim.scenarios.program.process.RunState;
 import dsim.scenarios.run.record.BrokenRecordException;
-import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.run.seeds.RunSummary;
 import dsim.scenarios.run.seeds.SeedList;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -25,9 +31,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -43,17 +48,16 @@ import java.util.stream.Stream;
  */
 public final class Journal implements Closeable {
 
-    private static final int BYTES_MAX = 1 << 30;
+    private static final int CHUNK_BYTES = 1 << 16;
+
+    /** The place of a line in the file, in bytes. */
+    private record Span(long start, int length) {}
 
     private final FileChannel file;
     private final FileLock lock;
-    private final Map<String, RunSummary> kept = new LinkedHashMap<>();
 
-    /** The stored lines that nobody has asked for yet, by the key of their run. */
-    private final Map<String, String> unparsed = new HashMap<>();
-
-    /** The member {@code details} of the runs that have one. */
-    private final Map<String, Map<?, ?>> details = new HashMap<>();
+    /** The latest line of each run, by the key of the run. The lines themselves stay on the disk. */
+    private final Map<String, Span> lines = new HashMap<>();
 
     private Journal(FileChannel file, FileLock lock) {
         this.file = file;
@@ -96,7 +100,7 @@ public final class Journal implements Closeable {
         }
         if (Files.isRegularFile(path) && !Files.isWritable(path)) {
             try (FileChannel readOnly = FileChannel.open(path)) {
-                runsOf(build, readOnly); // recognizes another build's journal, which need not be writable
+                isBegunBy(build, readOnly); // recognizes another build's journal, which need not be writable
             }
         }
         FileChannel file =
@@ -112,74 +116,120 @@ public final class Journal implements Closeable {
         } catch (OverlappingFileLockException e) {
             file.close();
             throw new BusyException(path);
+        } catch (UncheckedIOException e) {
+            file.close();
+            throw Objects.requireNonNull(e.getCause());
         } catch (IOException e) {
             file.close();
             throw e;
         }
     }
 
-    /** Reads up to a number of bytes from a position on. */
-    private static byte[] bytesAt(FileChannel file, long position, int length) throws IOException {
-        return Channels.newInputStream(file.position(position)).readNBytes(length);
+    /** Closing the stream would close the file. */
+    private static InputStream from(FileChannel file, long position) throws IOException {
+        return Channels.newInputStream(file.position(position));
     }
 
-    private static List<String> runsOf(Build build, FileChannel file) throws IOException {
-        if (file.size() > BYTES_MAX) {
-            throw new IOException("it has more than 1 GiB: remove it to start again");
-        }
+    /**
+     * Whether the file has its whole first line.
+     *
+     * @throws ForeignException if it is no journal of this build
+     */
+    private static boolean isBegunBy(Build build, FileChannel file) throws IOException {
         String head = StoredJournal.head(build);
-        if (file.size() <= head.length() && head.startsWith(SavedText.decodeLenient(bytesAt(file, 0, head.length())))) {
-            return List.of(); // new, or killed while it wrote the first line
+        if (file.size() <= head.length()
+                && head.startsWith(SavedText.decodeLenient(from(file, 0).readAllBytes()))) {
+            return false; // new, or killed while it wrote the first line
         }
         try {
-            StoredJournal stored = StoredJournal.read(Channels.newInputStream(file.position(0)));
-            if (stored.origin().isLaterThan(build)) {
-                throw new ForeignException("was written by a later release (" + stored.origin() + ")");
-            } else if (!stored.origin().build().equals(build)) {
+            Origin origin = StoredJournal.origin(from(file, 0));
+            if (origin.isLaterThan(build)) {
+                throw new ForeignException("was written by a later release (" + origin + ")");
+            } else if (!origin.build().equals(build)) {
+                long runs = SavedText.lenientReader(from(file, 0))
+                        .lines()
+                        .skip(1)
+                        .filter(StoredJournal::isRun)
+                        .count();
                 throw new ForeignException(
-                        "has " + Numbers.counted(stored.lines().size(), "run") + " of another build (" + stored.origin()
-                                + ")");
+                        "has " + Numbers.counted(runs, "run") + " of another build (" + origin + ")");
             }
-            return stored.lines();
+            return true;
         } catch (BrokenRecordException e) {
             throw new ForeignException("names no build (" + e.getMessage() + ")");
         }
     }
 
     private void begin(Build build, boolean anew) throws IOException {
-        List<String> runs = runsOf(build, file);
-        if (anew || runs.isEmpty()) {
+        if (!isBegunBy(build, file) || anew) {
             file.truncate(0);
             append(StoredJournal.head(build));
             return;
         }
-        runs.forEach(line -> StoredJournal.keyIn(line).ifPresent(key -> unparsed.put(key, line)));
-        byte last = bytesAt(file, file.size() - 1, 1)[0];
-        if (last != '\n') {
+        if (!StoredJournal.begins(new String(from(file, 0).readNBytes(CHUNK_BYTES), StandardCharsets.UTF_8))) {
+            convertToUtf8();
+        }
+        if (from(file, file.size() - 1).read() != '\n') {
             append("\n"); // the last line is incomplete
+        }
+        findLines();
+    }
+
+    /** An editor may have saved the file in another encoding. */
+    private void convertToUtf8() throws IOException {
+        FileBackedOutputStream converted = new FileBackedOutputStream(CHUNK_BYTES);
+        try (Writer writer = new OutputStreamWriter(converted, StandardCharsets.UTF_8)) {
+            SavedText.lenientReader(from(file, 0)).transferTo(writer);
+            writer.flush();
+            converted.asByteSource().copyTo(Channels.newOutputStream(file.truncate(0)));
+        } finally {
+            converted.reset();
         }
     }
 
-    private void parse(String name) {
-        Optional.ofNullable(unparsed.remove(name))
-                .flatMap(StoredJournal::object)
-                .ifPresent(this::recall);
+    private void findLines() throws IOException {
+        InputStream content = from(file, 0);
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        long start = 0;
+        for (byte[] chunk = content.readNBytes(CHUNK_BYTES);
+                chunk.length > 0;
+                chunk = content.readNBytes(CHUNK_BYTES)) {
+            int rest = 0;
+            for (int i = 0; i < chunk.length; i++) {
+                if (chunk[i] == '\n') {
+                    line.write(chunk, rest, i + 1 - rest);
+                    note(line.toString(StandardCharsets.UTF_8), new Span(start, line.size()));
+                    start += line.size();
+                    line.reset();
+                    rest = i + 1;
+                }
+            }
+            line.write(chunk, rest, chunk.length - rest);
+        }
     }
 
-    private void recall(Map<?, ?> run) {
+    private void note(String line, Span span) {
+        if (StoredJournal.isRun(line)) {
+            StoredJournal.keyIn(line).ifPresent(key -> lines.put(key, span));
+        }
+    }
+
+    private Optional<Map<?, ?>> read(String point, Seed seed) {
+        Span span = lines.get(name(point, seed));
+        if (span == null) {
+            return Optional.empty();
+        }
         try {
-            kept.put(JsonReader.text(run, "run"), RunSummary.parse(run));
-            if (run.get("details") instanceof Map<?, ?> object) {
-                details.put(JsonReader.text(run, "run"), object);
-            }
-        } catch (BrokenRecordException e) {
-            // it will be run again
+            return StoredJournal.object(
+                    new String(from(file, span.start).readNBytes(span.length), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** The number of runs with these seeds that the journal holds for the {@linkplain #keyOf keys} of some points. */
     public long count(Stream<String> points, SeedList seeds) {
-        return kept.isEmpty() && unparsed.isEmpty()
+        return lines.isEmpty()
                 ? 0
                 : points.mapToLong(point -> LongStream.range(0, seeds.size())
                                 .filter(index -> find(point, seeds.get(index)).isPresent())
@@ -194,9 +244,16 @@ public final class Journal implements Closeable {
      * @param point the {@linkplain #keyOf key} of the point
      */
     public Optional<RunSummary> find(String point, Seed seed) {
-        parse(name(point, seed));
-        return Optional.ofNullable(kept.get(name(point, seed)))
-                .filter(run -> !run.metrics().containsKey(RunState.UNHASHED));
+        Optional<Map<?, ?>> stored = read(point, seed);
+        try {
+            return stored.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(RunSummary.parse(stored.get()))
+                            .filter(run -> !run.metrics().containsKey(RunState.UNHASHED)
+                                    && !run.metrics().containsKey(Checker.UNHASHED));
+        } catch (BrokenRecordException e) {
+            return Optional.empty(); // it will be run again
+        }
     }
 
     /**
@@ -212,21 +269,17 @@ public final class Journal implements Closeable {
     /** Appends a run with a JSON object that says more than its summary. {@link #details} returns the object. */
     public void keep(String point, RunSummary note, Map<String, ?> more) throws IOException {
         String name = name(point, note.seed());
-        unparsed.remove(name);
-        kept.put(name, note);
         ImmutableMap.Builder<String, Object> line =
                 ImmutableMap.<String, Object>builder().put("run", name).putAll(note.json());
         if (!more.isEmpty()) {
-            details.put(name, more);
             line.put("details", more);
         }
-        append(StoredJournal.line(line.buildOrThrow()));
+        lines.put(name, append(StoredJournal.line(line.buildOrThrow())));
     }
 
     /** The JSON object that was kept beside the summary of a run, if there is one. */
     public Optional<Map<?, ?>> details(String point, Seed seed) {
-        parse(name(point, seed));
-        return Optional.ofNullable(details.get(name(point, seed)));
+        return read(point, seed).map(run -> run.get("details") instanceof Map<?, ?> object ? object : null);
     }
 
     /** The key of a run: its seed, and the key of its point. */
@@ -248,11 +301,13 @@ public final class Journal implements Closeable {
                 .substring(0, 32);
     }
 
-    private void append(String text) throws IOException {
+    private Span append(String text) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+        long start = file.size();
         while (bytes.hasRemaining()) {
-            file.write(bytes);
+            file.write(bytes, start + bytes.position());
         }
+        return new Span(start, bytes.limit());
     }
 
     @Override

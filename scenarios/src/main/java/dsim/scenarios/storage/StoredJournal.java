@@ -10,9 +10,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,18 +19,17 @@ import java.util.zip.CRC32;
 
 /**
  * The file of a sweep's journal, of any release. Each line holds a checksum and a JSON object; the first names the
- * build.
- *
- * @param lines the other lines, without incomplete and damaged lines. They are parsed only on demand, because a parsed
- *     line takes much more memory.
+ * build. A journal may be larger than the memory, so it is read line by line.
  */
-public record StoredJournal(Origin origin, List<String> lines) {
+public final class StoredJournal {
 
     private static final String FORMAT = "format";
     private static final int SUM_DIGITS = 8;
 
     /** The key of a run is the first member of its object, and contains no character that JSON escapes. */
     private static final Pattern KEY = Pattern.compile("\"run\": ?\"([^\"]*)\"");
+
+    private StoredJournal() {}
 
     /** The first line of a new journal. */
     public static String head(Build build) {
@@ -55,32 +52,35 @@ public record StoredJournal(Origin origin, List<String> lines) {
     }
 
     /**
-     * Reads a journal line by line, and leaves the stream open.
+     * Reads which build has written a journal, and leaves the stream open.
      *
      * @throws BrokenRecordException if its first line is damaged
      */
-    public static StoredJournal read(InputStream file) throws IOException, BrokenRecordException {
+    public static Origin origin(InputStream file) throws IOException, BrokenRecordException {
         BufferedReader reader = SavedText.lenientReader(file);
         Map<?, ?> head = Optional.ofNullable(reader.readLine())
                 .filter(StoredJournal::isIntact)
                 .flatMap(StoredJournal::object)
                 .orElseThrow(() -> new BrokenRecordException("its first line is damaged"));
-        List<String> lines = new ArrayList<>();
-        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            if (isIntact(line) && !begins(line)) { // concatenated journals repeat the first line
-                lines.add(line);
-            }
-        }
-        return new StoredJournal(Origin.parse(RecordMigration.journalHead(head, objects(lines)), FORMAT), lines);
+        return Origin.parse(RecordMigration.journalHead(head, runs(reader)), FORMAT);
     }
 
-    /** The objects of the lines. */
-    public Iterable<Map<?, ?>> runs() {
-        return () -> objects(lines).iterator();
+    /** The objects of all runs, without incomplete and damaged lines. They are read on demand. */
+    public static Stream<Map<?, ?>> runs(InputStream file) throws IOException {
+        return runs(SavedText.lenientReader(file));
     }
 
-    private static Stream<Map<?, ?>> objects(List<String> lines) {
-        return lines.stream().map(StoredJournal::object).flatMap(Optional::stream);
+    private static Stream<Map<?, ?>> runs(BufferedReader reader) {
+        return reader.lines()
+                .filter(StoredJournal::isRun)
+                .map(StoredJournal::object)
+                .filter(Optional::isPresent)
+                .map(Optional::orElseThrow);
+    }
+
+    /** Concatenated journals repeat the first line, which is no run. */
+    static boolean isRun(String line) {
+        return isIntact(line) && !begins(line);
     }
 
     /** The object of a line; empty if the line contains no valid JSON. */

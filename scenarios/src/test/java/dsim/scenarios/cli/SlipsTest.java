@@ -102,19 +102,18 @@ class SlipsTest {
         "measure alpha --rules uniform --sizes 10",
         "measure elections --sizes 3 --loss 1%"
     })
-    void saysHowToGetManySeeds(String command) throws IOException {
+    void takesABareNumberAsTheNumberOfSeeds(String command) throws IOException {
         Files.writeString(directory.resolve("lab.yaml"), SCENARIO + "expect: [{finally: leader-agreed}]");
 
-        Shell.Said count = run(command + " --seeds 20");
-        Shell.Said range = run(command + " --seeds 20..20");
+        Shell.Said count = run(command + " --csv - --seeds 3");
 
-        assertTrue(count.complaints().contains("--seeds 1..20"), count.err());
-        assertFalse((range.out() + range.err()).contains("1..20"), range.err());
-        assertEquals(range.exitCode(), count.exitCode());
+        assertEquals(run(command + " --csv - --seeds 1..3").out(), count.out());
+        assertTrue(!count.out().isEmpty() || count.err().contains("3 seeds (1..3)"), count.err());
+        run(command + " --seeds 0").assertSays(ExitCode.USAGE, "0..0");
     }
 
     @ParameterizedTest
-    @CsvSource({"--seeds 20, --seeds 1..20", "--seeds=20, --seeds=1..20", "--seeds 5..20, --seeds 5..20"})
+    @CsvSource({"--seeds 20, --seeds 20", "--seeds=20, --seeds=20", "--seeds 5..20, --seeds 5..20"})
     void advisesARangeOfSeeds(String given, String advised) {
         run("run bully-leader-crash " + given).assertSays(ExitCode.USAGE, "sweep bully-leader-crash " + advised);
     }

@@ -34,6 +34,7 @@ import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Reach;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.model.SeedRange;
 import dsim.scenarios.model.Start;
 import dsim.scenarios.model.Stop;
 import dsim.scenarios.model.Sweep;
@@ -173,8 +174,7 @@ class ScenarioReaderTest {
                         ImmutableList.of(
                                 RunMetrics.ALL.get(2), Toys.RING.metrics().get(0)),
                         Optional.of(new Sweep(
-                                Seed.of(16),
-                                5,
+                                Optional.of(new SeedRange(Seed.of(16), 5)),
                                 ImmutableMap.of(
                                         "nodes.p.params.answer-within", ImmutableList.of("1s", "2s"),
                                         "faults[0].crash", ImmutableList.of("p1", "{pick: 1, of: p}"),
@@ -366,8 +366,7 @@ class ScenarioReaderTest {
                 scenario.groups().stream().map(Group::name).toList());
         assertEquals(
                 new Sweep(
-                        Seed.of(1),
-                        30,
+                        Optional.of(new SeedRange(Seed.of(1), 30)),
                         ImmutableMap.of(
                                 "nodes.p.count", ImmutableList.of("4", "8", "16"),
                                 "network.loss", ImmutableList.of("0%", "1%", "5%"))),

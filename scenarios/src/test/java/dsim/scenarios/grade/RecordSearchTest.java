@@ -119,7 +119,7 @@ class RecordSearchTest {
         handIn(1, "--out", "in/ada/dsim-runs/first");
         handIn(2, "--out", "in/bob/dsim-runs/first");
         Shell.in(directory.resolve("in/ada"))
-                .run("hunt", "bully-bug-old-leader", "--seeds", "18", "--html", "bug.html")
+                .run("hunt", "bully-bug-old-leader", "--seeds", "18..18", "--html", "bug.html")
                 .assertSays(ExitCode.FAILED);
         Shell.in(directory.resolve("in/bob"))
                 .run("explore", "bully-bug-no-repeat", "--html", "run.html")

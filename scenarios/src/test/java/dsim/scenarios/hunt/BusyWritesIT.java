@@ -51,7 +51,7 @@ class BusyWritesIT {
                 .findFirst()
                 .orElseThrow();
 
-        Shell.Said said = lab.dsim("hunt s.yaml --json --seeds " + splitting);
+        Shell.Said said = lab.dsim("hunt s.yaml --json --seeds " + splitting + ".." + splitting);
 
         said.assertSays(exitCode);
         assertEquals(

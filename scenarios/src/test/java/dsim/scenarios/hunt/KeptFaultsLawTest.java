@@ -58,7 +58,7 @@ class KeptFaultsLawTest {
                 "bully-coordinator-collapses --loss 20%",
                 "chang-roberts-all-start --loss 5%",
                 "ring-leader-crash --loss 10%",
-                "bully-bug-old-leader --seeds 18 --no-shrink"
+                "bully-bug-old-leader --seeds 18..18 --no-shrink"
             })
     void holdsFor(String arguments) throws IOException {
         String answer = hunt(arguments);

@@ -81,7 +81,7 @@ class FirstAlphaLawIT {
                 }
             }
         }
-        assertThat(first(IN_TABLE, dsim("sweep " + scenario + " --seeds 7 --brief")))
+        assertThat(first(IN_TABLE, dsim("sweep " + scenario + " --seeds 7..7 --brief")))
                 .isCloseTo(alpha, within(0.0051));
     }
 

@@ -107,7 +107,7 @@ class SavedFailureTest {
     @Test
     void aSweepThatVariesTheEndOfACutRunOffersItsOwnRuns() {
         dsim().run("run bully-leader-crash --until 2s --out cut");
-        String sweep = "sweep cut --seeds 10152 --vary stop.at=45s";
+        String sweep = "sweep cut --seeds 10152..10152 --vary stop.at=45s";
 
         String again = dsim().run(sweep)
                 .out()

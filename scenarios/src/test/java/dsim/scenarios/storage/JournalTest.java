@@ -82,6 +82,20 @@ class JournalTest {
     }
 
     @Test
+    void findsRunsThatCrossTheEndsOfItsChunks() throws Exception {
+        String detail = "α".repeat(50_000);
+        try (Journal journal = Journal.open(file(), BUILD, false)) {
+            for (int seed = 1; seed <= 3; seed++) {
+                journal.keep(POINT, run(seed), ImmutableMap.of("long", detail));
+                assertEquals(Optional.of(run(1)), journal.find(POINT, Seed.of(1)));
+            }
+        }
+        store(4);
+
+        assertEquals(List.of(1, 2, 3, 4), storedSeeds());
+    }
+
+    @Test
     void losesOnlyADamagedLine() throws Exception {
         store(1, 2, 3);
 

@@ -28,7 +28,6 @@ import dsim.scenarios.grade.Mark;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.grade.roster.ClassList;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.model.Sweep;
 import dsim.scenarios.program.NotStartedException;
 import dsim.scenarios.program.Programs;
 import dsim.scenarios.program.StalledException;
@@ -52,7 +51,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +79,7 @@ public final class GradeCommand implements Callable<Integer> {
     private List<Path> folders = new ArrayList<>();
 
     @Mixin
-    private SharedOption seeds = SharedOption.seeds("The seeds for each student (default: 1..20).");
+    private SharedOption seeds = SharedOption.seeds("The seeds for each student; 5 means 1..5 (default: 1..20).");
 
     @Mixin
     private SetOption set = new SetOption();
@@ -126,10 +124,8 @@ public final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         files.check(console);
-        Sweep range = OptionValues.seeds(console, seeds.text().orElse("1..20"), SEEDS_MAX);
-        ImmutableList<Seed> all = LongStream.range(0, range.seeds())
-                .mapToObj(i -> Seed.of(range.firstSeed().value() + i))
-                .collect(ImmutableList.toImmutableList());
+        ImmutableList<Seed> all =
+                OptionValues.seeds(seeds.text().orElse("1..20"), SEEDS_MAX).all();
         Grading.Plan plan = new Grading.Plan(
                 all,
                 search.varies(),
@@ -179,19 +175,27 @@ public final class GradeCommand implements Callable<Integer> {
                     Stream.concat(ofSolution.stream(), marks.stream()));
             Document document = completed(report.ofClass(marks, students.size(), ImmutableMap.of()), marks);
             files.print(console, document);
+            Optional<StudentPages> pages =
+                    files.page().map(page -> new StudentPages(console, page, report, grading, interruption));
+            List<StudentPages.Page> feedback = pages.map(writer -> forEach(
+                            jobs.count(scenario),
+                            marks.stream()
+                                    .filter(mark -> mark.submission().hasFolder())
+                                    .toList(),
+                            ProgressLine.ticking(console, "pages").begin(marks.size()),
+                            interruption,
+                            mark -> Optional.of(writer.of(mark, reader.viewOf(mark.submission())))))
+                    .orElse(List.of());
+            if (interruption.isWanted()) {
+                console.report("interrupted; finished runs are kept in " + place.path()
+                        + "; run the same command to continue" + (files.isAsked() ? "; no report was written" : ""));
+                return ExitCode.INTERRUPTED;
+            }
             Map<String, String> links = new HashMap<>();
-            files.page().ifPresent(page -> {
-                StudentPages pages = new StudentPages(console, page, report, grading, interruption);
-                for (StudentPages.Page each : forEach(
-                        jobs.count(scenario),
-                        marks,
-                        ProgressLine.ticking(console, "pages").begin(marks.size()),
-                        interruption,
-                        mark -> mark.submission().hasFolder() ? Optional.of(pages.of(mark)) : Optional.empty())) {
-                    pages.write(each);
-                    links.put(each.student(), each.name());
-                }
-            });
+            for (StudentPages.Page each : feedback) {
+                pages.orElseThrow().write(each);
+                links.put(each.student(), each.name());
+            }
             files.write(completed(report.ofClass(marks, students.size(), links), marks));
             if (marks.stream().anyMatch(mark -> mark.obstacle().orElse(null) instanceof StalledException)) {
                 throw new UsageException(

@@ -21,8 +21,11 @@ import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ final class StudentFolders {
     private final ClassList list;
     private final RequestReader errors;
     private final StudentGroups groups;
+    private final Map<String, StudentView> views = new HashMap<>();
 
     StudentFolders(Console console, String file, Overrides overrides, ClassList list, Optional<Path> reference) {
         if (Resolver.kindOf(console, file).isSavedRun()) {
@@ -94,6 +98,11 @@ final class StudentFolders {
                 .toList();
     }
 
+    /** What a student with a folder may see of the scenario. */
+    StudentView viewOf(Submission student) {
+        return Objects.requireNonNull(views.get(student.student()));
+    }
+
     private String nameOf(Path folder) {
         return String.valueOf(
                 console.directory().resolve(folder).toAbsolutePath().normalize().getFileName());
@@ -147,6 +156,7 @@ final class StudentFolders {
         Set<String> ofStudent = new LinkedHashSet<>();
         ParseResult reading = reader.read(file, loader, own, tree -> {
             ofStudent.addAll(groups.among(ProgramPaths.foldersOfGroups(tree), () -> runsAlone(reader, own)));
+            views.put(student, new StudentView(ProgramPaths.commands(tree), ofStudent, list.cellsOf(student)));
             try {
                 return ProgramPaths.withCells(ProgramPaths.withFolder(tree, ofStudent, folder), list.cellsOf(student));
             } catch (IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.document.Answer;
 import dsim.document.Command;
+import dsim.document.Listing;
 import dsim.document.Paragraphs;
 import dsim.document.Section;
 import dsim.document.SpaceTime;
@@ -39,13 +40,17 @@ final class StudentPages {
     /** How long the failure of one student is shrunk. Each smaller scenario may run into a timeout. */
     private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
 
+    private static final String OMISSION =
+            "The teacher's private values are left out of this scenario, so its run may differ from the graded run.";
+
     /**
      * The files of a student.
      *
      * @param name the file name of the page, without its directory
      * @param files their content, by their paths
+     * @param scenario the path of the failing scenario, which is among the files only if there is one
      */
-    record Page(String student, String name, ImmutableMap<Path, String> files) {}
+    record Page(String student, String name, ImmutableMap<Path, String> files, Path scenario) {}
 
     private final Console console;
     private final Path ofClass;
@@ -62,7 +67,7 @@ final class StudentPages {
     }
 
     /** Shrinks the first failure of a student. Thread safe. */
-    Page of(Mark mark) {
+    Page of(Mark mark, StudentView view) {
         String name = String.valueOf(ofClass.getFileName()).replaceFirst("\\.[^.]*$", "") + "-"
                 + mark.submission().student().replace(File.separatorChar, '-');
         Path scenario = ofClass.resolveSibling(name + ".yaml");
@@ -84,21 +89,27 @@ final class StudentPages {
                 draft = Optional.of(draft.get().withDrawnFaults(asRun));
                 if (finding.kind() == Mark.Kind.FAILED_CHECK) {
                     ScenarioShrinker.Failing smallest = smallest(ScenarioShrinker.explicit(varied, asRun, "grade"));
-                    sections.addAll(sections(smallest, scenario));
+                    sections.addAll(sections(smallest, view.of(smallest.draft()), scenario));
                     draft = Optional.of(smallest.draft());
                 }
             } catch (ScenarioShrinker.NotRepeatedException | ProgramException e) {
                 // the page has the scenario as far as it is known
             }
         }
-        draft.ifPresent(
-                failing -> files.put(scenario, failing.withPaths(this::fromPage).text()));
+        draft.ifPresent(whole -> {
+            boolean isWhole = view.of(whole).text().equals(whole.text());
+            String text = view.of(whole).withPaths(this::fromPage).text();
+            files.put(scenario, isWhole ? text : "# " + OMISSION + "\n" + text);
+            if (!isWhole) {
+                sections.add(new Paragraphs("", "", ImmutableList.of(OMISSION)));
+            }
+        });
         List<Command> next = draft.map(any -> console.call().with("run", scenario.toString(), "--narrate")).stream()
                 .toList();
         files.put(
                 ofClass.resolveSibling(name + ".html"),
                 HtmlPrinter.print(report.ofStudent(mark, sections).withNext(next)));
-        return new Page(mark.submission().student(), name + ".html", files.buildOrThrow());
+        return new Page(mark.submission().student(), name + ".html", files.buildOrThrow(), scenario);
     }
 
     private ScenarioShrinker.Failing smallest(ScenarioShrinker.Failing first) {
@@ -108,12 +119,16 @@ final class StudentPages {
         return ScenarioShrinker.shrink(first, interruption, isOver, size -> {});
     }
 
-    private static List<Section> sections(ScenarioShrinker.Failing failing, Path scenario) {
+    private static List<Section> sections(ScenarioShrinker.Failing failing, ScenarioDraft shown, Path scenario) {
         List<Section> sections =
                 new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty()));
         // The assumptions are those of dsim's actors, not of the student's programs.
         sections.removeIf(
                 section -> List.of("test", "assumptions").contains(section.key()) || section instanceof Answer);
+        sections.replaceAll(section -> section instanceof Listing whole
+                        && whole.key().equals("smallest")
+                ? new Listing(whole.key(), whole.title(), shown.text().lines().collect(ImmutableList.toImmutableList()))
+                : section);
         sections.add(0, new Paragraphs("", "", ImmutableList.of(FailureReport.sentence(failing.failure()))));
         DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
                 .filter(SpaceTime.class::isInstance)
@@ -136,5 +151,8 @@ final class StudentPages {
 
     void write(Page page) {
         page.files().forEach((path, content) -> ResultFile.at(console, path).write(content));
+        if (!page.files().containsKey(page.scenario())) {
+            ResultFile.remove(console, page.scenario());
+        }
     }
 }

@@ -21,7 +21,6 @@ import dsim.scenarios.cli.option.ChangeOptions;
 import dsim.scenarios.cli.option.ManyRunsOptions;
 import dsim.scenarios.cli.option.OptionValues;
 import dsim.scenarios.cli.option.SharedOption;
-import dsim.scenarios.cli.option.SingleSeed;
 import dsim.scenarios.cli.option.UsageErrorHandler;
 import dsim.scenarios.cli.output.JournalPlace;
 import dsim.scenarios.cli.replay.ProgramConsent;
@@ -36,6 +35,7 @@ import dsim.scenarios.measure.sweep.SweepResult;
 import dsim.scenarios.measure.sweep.SweepRun;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.model.SeedRange;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.request.Grid;
 import dsim.scenarios.request.OldBehaviour;
@@ -91,7 +91,7 @@ public final class SweepCommand implements Callable<Integer> {
 
     @Mixin
     private SharedOption seeds = SharedOption.seeds(
-            "Seeds at each point, such as 1..100; 5 is seed 5 only (default: those in the file, or " + SEEDS + ").");
+            "Seeds at each point, such as 5..8; 100 means 1..100 (default: those in the file, or " + SEEDS + ").");
 
     @Option(
             names = "--seeds-from",
@@ -230,17 +230,11 @@ public final class SweepCommand implements Callable<Integer> {
         } else if (column.isPresent()) {
             throw new UsageException("--column requires --seeds-from");
         }
-        Sweep range = range(scenario);
-        return SeedList.range(range.firstSeed(), range.seeds());
-    }
-
-    private Sweep range(Scenario scenario) {
-        Optional<Sweep> own = scenario.sweep();
-        if (seeds.text().isEmpty() && own.isPresent()) {
-            return own.get();
-        }
-        return OptionValues.seeds(
-                console, seeds.text().orElse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS), Long.MAX_VALUE);
+        SeedRange range = seeds.text()
+                .map(text -> OptionValues.seeds(text, Long.MAX_VALUE))
+                .or(() -> scenario.sweep().flatMap(Sweep::seeds))
+                .orElse(SeedRange.parse(untilWidth.isPresent() ? SEEDS_WITH_TARGET : SEEDS));
+        return SeedList.range(range.first(), range.size());
     }
 
     private Optional<SweepPlan.Target> target(Scenario scenario, long seedCount) {
@@ -373,6 +367,6 @@ public final class SweepCommand implements Callable<Integer> {
         untilWidth.ifPresent(given -> arguments.add("--until-width", given));
         arguments.addAll(changed.get().arguments()).addAll(consent.get().arguments());
         until.ifPresent(given -> arguments.add("--until", given));
-        return SingleSeed.asRange(arguments.build());
+        return arguments.build();
     }
 }

@@ -2,7 +2,9 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dsim.algorithm.Range;
 import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.model.SeedRange;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
@@ -66,6 +68,9 @@ public final class DeclaredOptions<O extends Record> {
                     && !ignored.contains("--" + param.name())) {
                 String text =
                         ModeOptions.text(borrowed.getOrDefault(option, option).getValue());
+                if (param.name().equals("seeds") && param.type() == Range.class && SeedRange.isCount(text)) {
+                    text = "1.." + OptionValues.seeds(text, Long.MAX_VALUE).size();
+                }
                 given.put(param.name(), param.read(console, ModeOptions.label(option, parsed), text));
             }
         });

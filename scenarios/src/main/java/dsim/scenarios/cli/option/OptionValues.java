@@ -2,10 +2,9 @@ package dsim.scenarios.cli.option;
 
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
-import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.model.Sweep;
+import dsim.scenarios.model.SeedRange;
 import dsim.scenarios.request.NodeNumbers;
 import dsim.scenarios.schema.Scalar;
 import dsim.scenarios.schema.ValueTypes;
@@ -43,22 +42,21 @@ public final class OptionValues {
     }
 
     /**
-     * Parses a range of seeds, such as {@code 1..30}.
+     * Parses a range of seeds such as {@code 1..30}, or their number.
      *
      * @param most the maximum number of seeds
      * @throws UsageException if the text is invalid, or the range too large
      */
-    public static Sweep seeds(Console console, String text, long most) {
-        Sweep range;
+    public static SeedRange seeds(String text, long most) {
+        SeedRange range;
         try {
-            range = Sweep.ofSeeds(text);
+            range = SeedRange.parse(text);
         } catch (IllegalArgumentException e) {
             throw new UsageException("--seeds " + text + ": " + e.getMessage());
         }
-        if (range.seeds() > most) {
+        if (range.size() > most) {
             throw new UsageException("--seeds " + text + ": at most " + most);
         }
-        SingleSeed.warn(console, text);
         return range;
     }
 

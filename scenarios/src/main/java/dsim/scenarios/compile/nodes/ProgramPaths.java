@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The values of a scenario that say where code is: the folders of groups, and the files of checkers. */
@@ -128,8 +130,7 @@ public final class ProgramPaths {
      */
     public static Tree.Mapping withCells(Tree.Mapping scenario, Map<String, String> cells) {
         for (Tree.Mapping group : groups(scenario).values()) {
-            Place command = new Place(
-                    group, ProgramFormat.languageOf(group).orElseThrow().key());
+            Place command = command(group);
             String fixed = DrawnNumbers.given(command.get(), cells);
             if (!fixed.equals(command.get())) {
                 command.set(fixed);
@@ -142,7 +143,50 @@ public final class ProgramPaths {
             }
             if (check.value(CELLS).orElse(null) instanceof Tree.Mapping given) {
                 cells.forEach((name, text) -> new Place(given, name).set(text));
+                replaceDefaults(given);
             }
+        }
+        return scenario;
+    }
+
+    /** A cell that is set for one student replaces the file's cell of the same name, in any letter case. */
+    private static void replaceDefaults(Tree.Mapping cells) {
+        Map<Boolean, List<String>> byOrigin = cells.entries().keySet().stream()
+                .collect(Collectors.partitioningBy(
+                        name -> cells.valuePlace(name).origin().kind() == Source.Kind.FILE));
+        for (String own : byOrigin.getOrDefault(false, List.of())) {
+            byOrigin.getOrDefault(true, List.of()).stream()
+                    .filter(own::equalsIgnoreCase)
+                    .forEach(cells::remove);
+        }
+    }
+
+    /** The command line of each group of programs. */
+    public static ImmutableMap<String, String> commands(Tree.Mapping scenario) {
+        return ImmutableMap.copyOf(
+                Maps.transformValues(groups(scenario), group -> command(group).get()));
+    }
+
+    private static Place command(Tree.Mapping group) {
+        return new Place(group, ProgramFormat.languageOf(group).orElseThrow().key());
+    }
+
+    /** Replaces the command lines of some groups, and removes the cells of checkers whose names are not wanted. */
+    public static Tree.Mapping withCommandsAndCells(
+            Tree.Mapping scenario, Map<String, String> commands, Predicate<String> isWanted) {
+        groups(scenario).forEach((name, group) -> {
+            String replacement = commands.get(name);
+            if (replacement != null && !replacement.equals(command(group).get())) {
+                command(group).set(replacement);
+            }
+        });
+        for (Place checker : checkers(scenario)) {
+            checker.mapping.mapping(CELLS).ifPresent(cells -> {
+                cells.entries().keySet().removeIf(isWanted.negate());
+                if (cells.entries().isEmpty()) {
+                    checker.mapping.remove(CELLS);
+                }
+            });
         }
         return scenario;
     }

@@ -171,7 +171,8 @@ public record ClassList(
                             "the row has more cells than the header. If " + cell + "," + row.get(i + 1)
                                     + " is one number, write it without the comma. Otherwise, name every column");
                 } else {
-                    String name = column.isEmpty() ? String.valueOf(i + 1) : column;
+                    String name =
+                            column.isEmpty() ? String.valueOf(i + 1) : Iterables.find(header, column::equalsIgnoreCase);
                     warnOfConflict(student, "the column " + name, cell);
                     cells.put(student, name, cell);
                 }

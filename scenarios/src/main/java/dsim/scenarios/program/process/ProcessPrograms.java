@@ -24,10 +24,12 @@ import dsim.trace.TraceSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -46,6 +48,7 @@ public final class ProcessPrograms implements Programs {
     private final Scenario scenario;
     private final ImmutableList<ProgramNode> nodes;
     private final RunState run;
+    private final Set<String> readByCheckers = new HashSet<>();
 
     /** Any node's sockets lead to what all nodes share. */
     private Optional<Host> host = Optional.empty();
@@ -95,10 +98,19 @@ public final class ProcessPrograms implements Programs {
                                 node.launcher().cwd(node).toString()));
             }
             return Services.CHECKERS.call(
-                    checker, run.newDirectory(), lines, run.traffic().all(), faults, disks);
+                    checker, run.newDirectory(), lines, run.traffic().all(), faults, disks, readByCheckers::add);
         } catch (IOException e) {
             throw new ProgramException("the checker " + checker.file() + " cannot be started: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public boolean hasCheckerReadUnhashed() {
+        return !readByCheckers.isEmpty()
+                && !ProgramVersion.filesOf(scenario).values().stream()
+                        .map(Path::toString)
+                        .toList()
+                        .containsAll(readByCheckers);
     }
 
     @Override

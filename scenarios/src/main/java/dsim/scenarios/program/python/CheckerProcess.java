@@ -26,11 +26,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Calls the function {@code check(run)} of a user's file, in an ordinary Python process. See {@code call_checker.py}.
  */
-record CheckerProcess(Checker<?> checker, Path directory) {
+record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRead) {
 
     private static final String SCRIPT = "call_checker.py";
     private static final int SECONDS_MAX = 60;
@@ -70,6 +71,12 @@ record CheckerProcess(Checker<?> checker, Path directory) {
                 }
             }
             int status = execute();
+            Path inputs = directory.resolve("inputs");
+            if (Files.exists(inputs)) {
+                JsonParser.array().from(Files.readString(inputs)).forEach(input -> onRead.accept(input.toString()));
+            } else {
+                onRead.accept("unknown");
+            }
             Path answer = directory.resolve("answer");
             if (!Files.exists(answer)) {
                 throw broken("ended with status " + status + " before check(run) had returned");

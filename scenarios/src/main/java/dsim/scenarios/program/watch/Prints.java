@@ -41,7 +41,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
     public static final String DOC =
             "a program has printed a matching line; 'each' demands it of a whole group, 'times' "
                     + "several times, and 'never-prints' is the opposite."
-                    + " Only 'never-prints' can be vacuous, which happens if the nodes print nothing";
+                    + " Only 'never-prints' can be vacuous, which happens if the nodes print nothing or give up";
 
     private static final int NEAREST = 3;
 
@@ -82,7 +82,21 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
 
     @Override
     public boolean dependsOn(Gap gap) {
-        return gap.kind() == Gap.Kind.CUT_LINE && (nodes.isEmpty() || nodes.contains(Group.address(gap.node())));
+        return gap.kind() == Gap.Kind.CUT_LINE && reads(Group.address(gap.node()));
+    }
+
+    @Override
+    public boolean forbidsLinesOf(Address node) {
+        return who == Who.NONE && reads(node);
+    }
+
+    @Override
+    public boolean demands(Address node, String line) {
+        return who != Who.NONE && reads(node) && pattern.isIn(line);
+    }
+
+    private boolean reads(Address node) {
+        return nodes.isEmpty() || nodes.contains(node);
     }
 
     @Override
@@ -153,7 +167,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         private void onLine(Address by, String file, ProgramObservation.Output output, long nowNanos) {
             String text = output.line();
             Address counted = who == Who.EACH ? by : TraceEvent.noNode();
-            if (count(counted) >= times || !(nodes.isEmpty() || nodes.contains(by))) {
+            if (count(counted) >= times || !reads(by)) {
                 return;
             }
             lines++;

@@ -1,6 +1,8 @@
 package dsim.scenarios.run.judge;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dsim.actor.Address;
 import dsim.check.Verdict;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -10,6 +12,7 @@ import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.check.ProgramOverlay;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,18 +32,52 @@ public record GapsInEvidence(ImmutableList<Gap> gaps) {
 
     public Verdict qualified(ExpectationSpec claim, Verdict verdict) {
         return affecting(claim, verdict.holds())
-                .map(gap -> new Verdict(
-                                verdict.name(),
-                                true,
-                                0,
-                                verdict.atNanos(),
-                                Group.address(gap.node()),
-                                gap.toString(),
-                                Optional.empty(),
-                                ImmutableList.of(),
-                                true)
-                        .advising(gap.advice()))
+                .map(gap -> vacuous(verdict, gap))
                 .orElse(verdict);
+    }
+
+    /**
+     * Keeps a check from passing just because a program has given up. This concerns {@code never-prints}, and the only
+     * check of a scenario that has none of its own. A scenario expects an exit if it demands the last line before it.
+     *
+     * @param claims all checks of the scenario
+     */
+    public Verdict afterExits(
+            ExpectationSpec claim,
+            Verdict verdict,
+            List<ExpectationSpec> claims,
+            Function<Address, Optional<String>> lastLines) {
+        if (!verdict.holds() || verdict.isVacuous()) {
+            return verdict;
+        }
+        for (Gap gap : Iterables.filter(gaps, each -> each.kind() == Gap.Kind.EXIT)) {
+            Address node = Group.address(gap.node());
+            boolean isExpected = lastLines.apply(node).stream()
+                    .anyMatch(
+                            line -> claims.stream().anyMatch(each -> kind(each).demands(node, line)));
+            if (!isExpected && (claims.size() == 1 || kind(claim).forbidsLinesOf(node))) {
+                return vacuous(verdict, gap);
+            }
+        }
+        return verdict;
+    }
+
+    private static CheckKind kind(ExpectationSpec claim) {
+        return claim.judgedCheck().map(CheckKind::of).orElse(CheckKind.OF_ALGORITHM);
+    }
+
+    private static Verdict vacuous(Verdict verdict, Gap gap) {
+        return new Verdict(
+                        verdict.name(),
+                        true,
+                        0,
+                        verdict.atNanos(),
+                        Group.address(gap.node()),
+                        gap.toString(),
+                        Optional.empty(),
+                        ImmutableList.of(),
+                        true)
+                .advising(gap.advice());
     }
 
     /** Warns of the gaps beside failed checks, which they may explain. A vacuous check names its gap itself. */

@@ -3,6 +3,8 @@ package dsim.scenarios.storage.migration;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Corrects;
+import dsim.reports.print.JsonPrinter;
+import dsim.scenarios.model.SeedRange;
 import dsim.scenarios.registry.AlgorithmRegistry;
 import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.yaml.ResolvedText;
@@ -30,6 +32,9 @@ public final class DefinitionMigration {
     private static final ImmutableMap<String, Integer> LATE_AT_ONCE =
             ImmutableMap.of("bully", 2, "chang-roberts", 2, "ring", 3);
 
+    /** The first revision of dsim in which a sweep has 30 seeds by default, and a bare number counts its seeds. */
+    private static final int COUNTED_SEEDS = 51;
+
     private final Tree.Mapping definition;
     private boolean isChanged;
 
@@ -44,6 +49,9 @@ public final class DefinitionMigration {
                     DefinitionMigration migration = new DefinitionMigration(tree);
                     migration.addEarlierMachines(predatesTcpTimeout);
                     migration.addEarlierBehaviour(format, revisions);
+                    if (revisions.getOrDefault("dsim", 0) < COUNTED_SEEDS) {
+                        tree.mapping("sweep").ifPresent(migration::keepSingleSeed);
+                    }
                     return migration.isChanged ? ResolvedText.of(tree) : stored;
                 })
                 .orElse(stored);
@@ -59,6 +67,18 @@ public final class DefinitionMigration {
         definition.mapping("network").ifPresent(network -> add(network, "tcp: simple"));
         if (predatesTcpTimeout && programs.isEmpty()) { // with programs, the default is still the same
             definition.mapping("network").ifPresent(network -> add(network, "tcp-timeout: 15s"));
+        }
+    }
+
+    /** A bare number was one seed, and a sweep without seeds had only the seed of its scenario. */
+    private void keepSingleSeed(Tree.Mapping sweep) {
+        String seed = sweep.text("seeds")
+                .filter(text -> !text.matches("|null|~"))
+                .or(() -> definition.text("seed"))
+                .orElse("1");
+        if (!seed.contains("..")) {
+            sweep.remove("seeds");
+            add(sweep, "seeds: " + (SeedRange.isCount(seed) ? seed + ".." + seed : JsonPrinter.quoted(seed)));
         }
     }
 

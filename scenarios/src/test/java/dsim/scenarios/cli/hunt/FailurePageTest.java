@@ -29,8 +29,8 @@ class FailurePageTest {
 
     @ParameterizedTest
     @CsvSource({
-        "hunt bully-bug-old-leader --seeds 18, hunt-bully-bug-old-leader-18",
-        "hunt bully-bug-old-leader --seeds 18 --no-shrink --nodes 5, hunt-bully-bug-old-leader-18",
+        "hunt bully-bug-old-leader --seeds 18..18, hunt-bully-bug-old-leader-18",
+        "hunt bully-bug-old-leader --seeds 18..18 --no-shrink --nodes 5, hunt-bully-bug-old-leader-18",
         "explore bully-bug-no-repeat, explore-bully-bug-no-repeat"
     })
     void containsTheRecordThatRunWrites(String search, String found) throws IOException, BrokenRecordException {

@@ -90,7 +90,7 @@ class HuntCommandTest {
 
     @Test
     void listsTheFaultsWithoutShrinking() throws IOException {
-        hunt("--seeds", "18", "--no-shrink");
+        hunt("--seeds", "18..18", "--no-shrink");
 
         String text = Files.readString(directory.resolve(FOUND + ".yaml"));
         assertTrue(text.contains("crash:") && text.contains("count: 5") && !text.contains("chaos:"), text);
@@ -99,10 +99,10 @@ class HuntCommandTest {
 
     @Test
     void keepsTheFilesOfAnEarlierHunt() throws IOException {
-        hunt("--seeds", "18", "--no-shrink");
+        hunt("--seeds", "18..18", "--no-shrink");
         String page = Files.readString(directory.resolve(FOUND + ".html"));
 
-        String shrunk = hunt("--seeds", "18").out();
+        String shrunk = hunt("--seeds", "18..18").out();
 
         assertTrue(shrunk.contains("run " + FOUND + "-2.yaml"), shrunk);
         assertTrue(Files.exists(directory.resolve(FOUND + "-2-passes.yaml")));
@@ -126,7 +126,8 @@ class HuntCommandTest {
     /** Both elections of term 4, the crash between them, and the second vote of n1. */
     @Test
     void showsTheCausesOfTheFailure() {
-        String found = shell.run("hunt", "raft-bug-lost-vote", "--seeds", "689").out();
+        String found =
+                shell.run("hunt", "raft-bug-lost-vote", "--seeds", "689..689").out();
 
         assertTrue(
                 Pattern.compile(
@@ -139,10 +140,11 @@ class HuntCommandTest {
 
     @Test
     void acceptsFaultsFromTheCommandLine() {
-        assertEquals(ExitCode.OK, hunt("--seeds", "18", "--faults", "pause").exitCode());
+        assertEquals(ExitCode.OK, hunt("--seeds", "18..18", "--faults", "pause").exitCode());
         assertEquals(
                 ExitCode.OK,
-                hunt("--seeds", "18", "--faults", "{kinds: [crash], to: 1s}").exitCode());
+                hunt("--seeds", "18..18", "--faults", "{kinds: [crash], to: 1s}")
+                        .exitCode());
         assertEquals(ExitCode.USAGE, hunt("--faults", "crush").exitCode());
     }
 

@@ -96,7 +96,7 @@ class StudentMistakesTest {
     }
 
     private void assertSavesOnly(String bug, int seed) throws IOException {
-        json("hunt lab.yaml --no-variations --seeds " + seed);
+        json("hunt lab.yaml --no-variations --seeds " + seed + ".." + seed);
         String saved = "hunt-lab-" + seed + ".yaml";
         String text = Files.readString(directory.resolve(saved));
         Files.writeString(directory.resolve("mended.yaml"), text.replace(bug, "none"));
@@ -155,7 +155,7 @@ class StudentMistakesTest {
 
     private void assertComesFirst(int seed, String type, String line) throws IOException {
         JsonNode run = json("run lab.yaml --html run.html --seed " + seed);
-        JsonNode hunt = json("hunt lab.yaml --no-shrink --no-variations --seeds " + seed);
+        JsonNode hunt = json("hunt lab.yaml --no-shrink --no-variations --seeds " + seed + ".." + seed);
         JsonNode sweep = json("sweep lab.yaml --seeds " + seed + ".." + seed);
         String page = Files.readString(directory.resolve("run.html"));
 

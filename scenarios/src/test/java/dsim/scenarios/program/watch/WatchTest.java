@@ -219,6 +219,44 @@ class WatchTest {
                 .noneMatch(text -> text.contains("p3"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        up / usage, exit 2 | exceptions: fail    | ``                                                        | VACUOUS
+        up / usage, exit 0 | exceptions: fail    | ``                                                        | PASS
+        up / usage, exit 2 | exceptions: allowed | ``                                                        | PASS
+        up / usage, exit 2 | exceptions: fail    | {always: {never-prints: BAD}}                             | VACUOUS
+        up / usage, exit 0 | exceptions: fail    | {always: {never-prints: BAD}}                             | PASS
+        up / usage, exit 2 | exceptions: allowed | {always: {never-prints: BAD}}                             | PASS
+        up / BAD, exit 2   | exceptions: fail    | {always: {never-prints: BAD}}                             | FAIL
+        up / usage, exit 2 | exceptions: fail    | {always: {never-prints: BAD, node: p1}}                   | PASS
+        up / usage, exit 2 | exceptions: fail    | {always: {never-prints: BAD}}, {finally: {prints: usage}} | PASS
+        up / usage, exit 2 | exceptions: fail    | {always: {never-prints: BAD}}, {finally: {prints: up}}    | VACUOUS
+        """)
+    void doesNotPassAProgramThatHasGivenUp(String steps, String key, String checks, Status expected)
+            throws IOException {
+        assertOutcome(expected, transcripts.run(steps, key, "expect: [" + checks + "]"));
+    }
+
+    /** The first node owns the port 6001, and shares its machine with the elector p1. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        -           | ``                             | PASS
+        -           | {at: 5s, crash: boss}          | FAIL
+        @ 5 & exit 1 | ``                             | FAIL
+        -           | {at: 5s, for: 1s, crash: boss} | PASS
+        """)
+    void letsNoCrashedProgramStandForAnother(String boss, String faults, Status expected) throws IOException {
+        String nodes = "boss: {python: p.py, host: 10.1.1.1}, p: {python: p.py, count: 2, host: '10.1.1.{n}',"
+                + " watch: [{line: '(.+)', leader: $1}]}";
+
+        RunResult run = transcripts.run(
+                boss + " / 10.1.1.1:6001 / 10.1.1.1:6001",
+                "{stop: {at: 9s}, nodes: {" + nodes + "}, faults: [" + faults
+                        + "], expect: [{finally: leader-agreed}]}");
+
+        assertOutcome(expected, run);
+    }
+
     @Test
     void doesNotLeaveASilentNodeOutOfAnElection() throws IOException {
         RunResult result = run("p1 / p1 / -", "{line: '(.+)', leader: $1}", "finally: leader-agreed", "");

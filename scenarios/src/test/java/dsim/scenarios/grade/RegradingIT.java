@@ -1,0 +1,135 @@
+package dsim.scenarios.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsim.scenarios.testkit.Program;
+import dsim.scenarios.testkit.PythonLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Marks follow the present files, and the files of {@code grade} neither leak nor get lost. */
+@Tag("proof")
+class RegradingIT {
+
+    private static final String GRADE = "grade s.yaml kim --seeds 1 --no-variations";
+
+    private PythonLab lab;
+
+    @BeforeEach
+    void createLab(@TempDir Path directory) throws IOException {
+        PythonLab.assumePython();
+        lab = new PythonLab(directory);
+        lab.write("s.yaml", "stop: {at: 1s}\nnodes: {p: {python: a.py}}\nexpect: [{finally: {checker: judge.py}}]");
+        lab.write("kim/a.py", "print(42)");
+    }
+
+    private void judge(String condition) throws IOException {
+        lab.write("judge.py", "import os, pathlib, subprocess\ndef check(run):\n    assert " + condition + ", 'wrong'");
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(lab.directory().resolve(file));
+    }
+
+    /** The checker computes the name {@code p}, so no hash covers that file. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "os.path.exists(run.nodes[0])",
+                "pathlib.Path(run.nodes[0]).is_file()",
+                "run.nodes[0] in os.listdir()",
+                "subprocess.run(['test', '-f', run.nodes[0]]).returncode == 0"
+            })
+    void followsWhatTheCheckerReads(String condition) throws IOException {
+        judge(condition);
+        lab.dsim(GRADE + " --html m.html").assertSays(1);
+        assertThat(lab.directory().resolve("m-kim.yaml")).exists();
+
+        lab.write("p", "");
+
+        lab.dsim(GRADE + " --html m.html").assertSays(0);
+        assertThat(lab.directory().resolve("m-kim.yaml")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        run.lines[0].text == '42' and not run.files('p')         | true
+        run.lines[0].text in open('answer.txt').read()           | true
+        __import__('decimal') and __import__('helper')           | true
+        run.lines[0].text in open(run.nodes[0] + '.txt').read()  | false
+        os.environ.get('ANSWER', '42') == '42'                   | false
+        """)
+    void reusesARunOnlyIfAllInputsHaveAHash(String condition, boolean isReused) throws IOException {
+        judge(condition);
+        lab.write("helper.py", "pass");
+        lab.write("answer.txt", "42");
+        lab.write("p.txt", "42");
+        lab.dsim(GRADE).assertSays(0);
+
+        Shell.Said again = lab.dsim(GRADE);
+
+        again.assertSays(0);
+        assertThat(again.err().contains("reused")).isEqualTo(isReused);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"height", "Height", "HEIGHT", "expect[0].finally.cells.Height"})
+    void ignoresTheCaseOfHeadings(String heading) throws IOException {
+        lab.write("s.yaml", read("s.yaml").replace("judge.py", "judge.py, cells: {height: 1}"));
+        judge("'heIght' in run.cells and run.cells['height'] == run.cells.get('Height') == '170'");
+        lab.write("class.csv", "folder," + heading + "\nkim,170\n");
+
+        lab.dsim(GRADE + " --class class.csv").assertSays(0);
+    }
+
+    @Test
+    void givesAStudentOnlyTheCellsOfTheOwnCommand() throws IOException {
+        lab.write("s.yaml", """
+            stop: {at: 1s}
+            nodes:
+              desk: {python: "KEY='open sesame' N={7700 + n} desk.py {pin:1..9}", folder: .}
+              p: {python: "MODE=fast a.py {height:1..500}"}
+            expect: [{finally: {checker: judge.py}}]
+            """);
+        lab.write("desk.py", "pass");
+        judge("run.lines[0].text == run.cells['answer']");
+        lab.write("class.csv", "folder,Height,pin,answer,remark\nkim,1291,864209,QX7731,has copied\n");
+
+        lab.dsim(GRADE + " --class class.csv --html m.html").assertSays(1);
+
+        assertThat(read("m.csv")).contains("has copied");
+        assertThat(read("m-kim.yaml")).contains("MODE=fast a.py 1291", "Height");
+        assertThat(read("m-kim.html") + read("m-kim.yaml"))
+                .doesNotContain("sesame", "{7700", "864209", "QX7731", "has copied");
+    }
+
+    @Test
+    void keepsTheMarksAfterAnInterruption() throws IOException, InterruptedException {
+        judge("True");
+        lab.dsim(GRADE + " --csv m.csv").assertSays(0);
+        String marks = read("m.csv");
+        Process grade =
+                Program.process(lab.directory(), "grade s.yaml kim --seeds 100000 --for 1s --csv m.csv".split(" ", -1));
+
+        try (BufferedReader err = grade.errorReader(StandardCharsets.UTF_8)) {
+            assertThat(err.lines().anyMatch(line -> line.contains("kim"))).isTrue();
+            Program.signal(grade, "TERM");
+            assertThat(grade.waitFor()).isEqualTo(130);
+        } finally {
+            grade.destroyForcibly();
+        }
+
+        assertThat(read("m.csv")).isEqualTo(marks);
+    }
+}
