@@ -65,6 +65,7 @@ public class ArbitrageBenchmark {
             ArbitrageConfig.Search.INCREMENTAL,
             Optional.empty(),
             false,
+            true,
             true));
     private final ExchangeBook book = new ExchangeBook(board);
     private final Graph<Integer, DefaultWeightedEdge> graph =

@@ -177,21 +177,6 @@ class LabAdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5s, own, true", "5s, feed, false", "100ms, own, false"})
-    void saysHowFarTheClockOfAFeedIsAhead(String offset, String clock, boolean warns) {
-        RunResult result = ScenarioRun.of(Scenario.parse("""
-    stop: {at: 20s}
-    nodes:
-      feed: {run: pricefeed, clock: {offset: %s}}
-      d: {run: arbitrage, params: {feed: feed, clock: %s, warn-ahead: 250ms}}
-    """.formatted(offset, clock)));
-
-        String answer = Answer.in(result.sections()).sentences().toString();
-        assertEquals(warns, answer.contains("--clock feed"), answer);
-        assertEquals(warns, answer.contains("5.0 s"), answer);
-    }
-
-    @ParameterizedTest
     @CsvSource({"5s, true", "15s, false"})
     void saysIfARunEndsBeforeItsScript(String end, boolean isCut) {
         RunResult result = ScenarioRun.of(Scenario.parse("""

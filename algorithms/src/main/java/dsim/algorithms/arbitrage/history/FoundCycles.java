@@ -2,8 +2,10 @@ package dsim.algorithms.arbitrage.history;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
+import dsim.algorithm.Aggregate;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
@@ -12,6 +14,7 @@ import dsim.algorithms.arbitrage.protocol.Gain;
 import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
+import dsim.check.Measurement;
 import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 import java.util.Comparator;
@@ -24,13 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The cycles that count for the answer.
+ * The cycles that count for the answer and for the metric {@code arbitrage.opportunities}.
  *
  * <p>A detector searches after each datagram, and cannot know that the rest of a large table is still on its way. So it
  * may combine a part of the new table with prices that the same table has replaced. Such a <i>transient</i> gain never
  * existed, and is left out here.
  */
 public final class FoundCycles implements MessageSink {
+
+    public static final Aggregate<FoundCycles> OF_RUN = new Aggregate<>(FoundCycles::new);
 
     /**
      * A sequence of currencies, how often it has become profitable, and its cycle at the best prices.
@@ -77,6 +82,8 @@ public final class FoundCycles implements MessageSink {
     private final Multiset<Address> finds = HashMultiset.create();
     private final Map<Address, Quotes> lastDatagram = new HashMap<>();
     private boolean hasFullDatagram;
+    private long expired;
+    private long endedByPrice;
 
     @Override
     public void on(TraceEvent event) {
@@ -92,8 +99,11 @@ public final class FoundCycles implements MessageSink {
             report(event, repriced.cycle(), /* isNew= */ false);
         } else if (event.subject() instanceof CycleEnded ended) {
             Report last = latest.remove(new Finding(event.node(), ended.cycle().currencies()));
-            if (last != null) {
-                close(event.node(), last, !ended.isStale());
+            boolean wasTransient = last != null && close(event.node(), last, !ended.isStale()) > 0;
+            if (ended.isStale()) {
+                expired++;
+            } else if (!wasTransient) {
+                endedByPrice++;
             }
         }
     }
@@ -174,5 +184,14 @@ public final class FoundCycles implements MessageSink {
     /** How often a cycle has become profitable for a detector. */
     public int findsOf(Address detector) {
         return finds.count(detector);
+    }
+
+    /**
+     * How often a cycle has become profitable, summed over all detectors. The parts say how many have ended, and why.
+     */
+    public Measurement count() {
+        double found = finds.size();
+        return Measurement.of(
+                1, found, ImmutableMap.of("found", found, "stale", (double) expired, "past", (double) endedByPrice));
     }
 }

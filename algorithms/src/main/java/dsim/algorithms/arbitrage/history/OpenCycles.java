@@ -16,7 +16,6 @@ import dsim.algorithms.arbitrage.protocol.Step;
 import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
-import dsim.check.Measurement;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.HashSet;
@@ -38,9 +37,6 @@ public final class OpenCycles implements TraceSink {
     private final Set<Address> assuming = new HashSet<>();
 
     private Optional<Cycle> firstFalse = Optional.empty();
-    private long finds;
-    private long expired;
-    private long endedByPrice;
 
     private OpenCycles(SharedAggregates run) {
         run.groups(ArbitrageConfig.class).stream()
@@ -59,13 +55,10 @@ public final class OpenCycles implements TraceSink {
     public void on(TraceEvent event) {
         Address detector = event.node();
         if (event.subject() instanceof CycleFound found) {
-            finds++;
             cyclesOf(detector).put(found.cycle().currencies(), found.cycle());
         } else if (event.subject() instanceof CycleRepriced repriced) {
             cyclesOf(detector).put(repriced.cycle().currencies(), repriced.cycle());
         } else if (event.subject() instanceof CycleEnded ended) {
-            expired += ended.isStale() ? 1 : 0;
-            endedByPrice += ended.isStale() ? 0 : 1;
             cyclesOf(detector).remove(ended.cycle().currencies());
             open.values().removeIf(Map::isEmpty);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
@@ -111,12 +104,5 @@ public final class OpenCycles implements TraceSink {
     /** The detectors that know a profitable cycle now. */
     Set<Address> detectors() {
         return open.keySet();
-    }
-
-    /** The number of reported cycles. Its parts say how many of them have ended, and why. */
-    public Measurement count() {
-        ImmutableMap<String, Double> parts =
-                ImmutableMap.of("found", (double) finds, "stale", (double) expired, "past", (double) endedByPrice);
-        return Measurement.of(1, (double) finds, parts);
     }
 }

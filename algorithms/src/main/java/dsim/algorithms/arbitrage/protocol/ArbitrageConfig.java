@@ -45,7 +45,7 @@ public record ArbitrageConfig(
         @Param(value = "search for cycles: a fast one, or Bellman–Ford on −log(rate)", byDefault = "incremental")
         Search search,
 
-        @Param(value = "warns if the feed's clock is further ahead than this", absent = "never")
+        @Param(value = "notes in the trace if the feed's clock is further ahead than this", absent = "never") @SetByDsim
         Optional<Duration> warnAhead,
 
         @Param(value = "doubles silence-after after each silence, up to 'renew'", byDefault = "false")
@@ -54,7 +54,9 @@ public record ArbitrageConfig(
         @Param(value = "searches on if rounded prices can explain all gains found", byDefault = "true")
         @SetByDsim
         @Corrects(revision = 4)
-        boolean beyondRounding) {
+        boolean beyondRounding,
+
+        @Corrects(revision = 7) boolean agesFromArrival) {
 
     public ArbitrageConfig {
         market.check();

@@ -51,15 +51,15 @@ import java.util.function.Supplier;
  * are found in the whole table, not only those reachable from one currency; {@link QuoteBoard} selects the cycles to
  * report.
  *
- * <p>A quote is in effect until it exceeds {@link QuoteRules#maxAge} or a newer one of the same pair arrives. The
- * subscription is renewed periodically. After a silence the detector subscribes again and accepts any timestamps, since
- * the feed may have restarted.
+ * <p>The age of a quote counts from its timestamp or its arrival, whichever is earlier. A quote is in effect until it
+ * exceeds {@link QuoteRules#maxAge} or a newer one of the same pair arrives. The subscription is renewed periodically.
+ * After a silence the detector subscribes again and accepts any timestamps, since the feed may have restarted.
  *
  * <p>On an exchange, an {@link ExchangeSession} keeps up the subscription, and a price stands until it is replaced or
  * withdrawn.
  *
- * <p>Known limits: ages depend on the clock. A clock that is fast drops valid quotes, one that is slow keeps expired
- * ones. Quotes are not authenticated.
+ * <p>Known limits: a clock that is fast drops valid quotes. With a clock that is slow, the time for which a quote was
+ * on its way does not count towards its age. Quotes are not authenticated.
  */
 public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDetector.Timer> {
 
@@ -210,8 +210,8 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
     }
 
     /**
-     * Reports a feed whose clock is more than {@code limit} ahead. Uses the median timestamp, because a single wrong
-     * timestamp says nothing about the feed's clock.
+     * Notes a feed whose clock is more than {@code limit} ahead, as stored recordings do. Uses the median timestamp,
+     * because a single wrong timestamp says nothing about the feed's clock.
      */
     private void compareClocks(Quotes message, long now, Duration limit) {
         List<Long> stamps =

@@ -102,6 +102,7 @@ public final class QuoteBoard {
 
     private final Search method;
     private final boolean searchesBeyondRounding;
+    private final boolean agesFromArrival;
     private Optional<BellmanFordWork> firstWork = Optional.empty();
     private boolean isLimitReached;
 
@@ -109,7 +110,7 @@ public final class QuoteBoard {
     private boolean isSearched;
 
     public QuoteBoard(QuoteRules rules, Search method) {
-        this(rules, method, true, Fee.NONE, Rates.MOST_OF_FEED);
+        this(rules, method, true, true, Fee.NONE, Rates.MOST_OF_FEED);
     }
 
     /** Creates an empty board with a detector's rules. */
@@ -118,11 +119,19 @@ public final class QuoteBoard {
                 config.isOnExchange() ? config.rules().onExchange() : config.rules(),
                 config.search(),
                 config.beyondRounding(),
+                config.agesFromArrival(),
                 config.chargedFee(),
                 config.currenciesMax());
     }
 
-    private QuoteBoard(QuoteRules rules, Search method, boolean searchesBeyondRounding, Fee fee, int currenciesMax) {
+    private QuoteBoard(
+            QuoteRules rules,
+            Search method,
+            boolean searchesBeyondRounding,
+            boolean agesFromArrival,
+            Fee fee,
+            int currenciesMax) {
+        this.agesFromArrival = agesFromArrival;
         this.searchesBeyondRounding = searchesBeyondRounding;
         this.method = method;
         this.rules = rules;
@@ -149,7 +158,7 @@ public final class QuoteBoard {
     }
 
     /**
-     * Adds a quote.
+     * Adds a quote. Its age counts from its timestamp or from now, whichever is earlier.
      *
      * @param nowMicros the time, rounded up
      */
@@ -164,7 +173,7 @@ public final class QuoteBoard {
         if (quote.micros() < oldestValid(nowMicros)) {
             return Outcome.STALE;
         }
-        rates.put(market, quote);
+        rates.put(market, quote, agesFromArrival ? Math.min(quote.micros(), nowMicros) : quote.micros());
         return Outcome.IN_FORCE;
     }
 
@@ -172,7 +181,7 @@ public final class QuoteBoard {
     boolean replace(Quote quote) {
         int market = rates.market(quote);
         if (market >= 0) {
-            rates.put(market, quote);
+            rates.put(market, quote, quote.micros());
         }
         return market >= 0;
     }

@@ -65,6 +65,9 @@ final class Rates {
     /** The {@linkplain #bit bits} of the pairs for which a quote has come or gone since {@link #takeRequoted}. */
     private long requoted;
 
+    /** For each quote in effect, the time in microseconds from which its age counts. */
+    private long[] since = new long[SLOTS_AT_FIRST << BITS];
+
     /** The pairs with a quote in effect, as a linked list from the oldest quote to the newest. */
     private int[] older = new int[SLOTS_AT_FIRST << BITS];
 
@@ -185,6 +188,7 @@ final class Rates {
         quotes = Arrays.copyOf(quotes, length);
         logs = Arrays.copyOf(logs, length);
         newest = Arrays.copyOf(newest, length);
+        since = Arrays.copyOf(since, length);
         costs = Arrays.copyOf(costs, length);
         older = Arrays.copyOf(older, length);
         newer = Arrays.copyOf(newer, length);
@@ -202,8 +206,8 @@ final class Rates {
         newest[market] = micros;
     }
 
-    /** Replaces the quote of a pair. */
-    void put(int market, Quote quote) {
+    /** Replaces the quote of a pair. The age of the new quote counts from {@code sinceMicros}. */
+    void put(int market, Quote quote, long sinceMicros) {
         Quote before = quotes[market];
         if (before != null) {
             unlink(market);
@@ -211,7 +215,8 @@ final class Rates {
             addNeighbour(from(market), to(market));
             addNeighbour(to(market), from(market));
         }
-        link(market, quote);
+        since[market] = sinceMicros;
+        link(market);
         setQuote(market, quote);
         Quote opposite = quotes[back(market)];
         if (opposite != null && opposite.micros() == quote.micros()) {
@@ -224,9 +229,9 @@ final class Rates {
         }
     }
 
-    /** Removes all quotes with an earlier timestamp. */
+    /** Removes all quotes whose age counts from an earlier time. */
     void expire(long micros) {
-        while (oldestMarket != NOBODY && micros(oldestMarket) < micros) {
+        while (oldestMarket != NOBODY && since[oldestMarket] < micros) {
             remove(oldestMarket);
         }
     }
@@ -262,9 +267,9 @@ final class Rates {
         return oldestMarket != NOBODY;
     }
 
-    /** The timestamp of the oldest quote in effect; there must be one. */
+    /** The time from which the age of the oldest quote counts. A quote must be in effect. */
     long oldestMicros() {
-        return micros(oldestMarket);
+        return since[oldestMarket];
     }
 
     /** Accepts any timestamps again. Quotes in effect stay. */
@@ -274,18 +279,10 @@ final class Rates {
         }
     }
 
-    private long micros(int market) {
-        Quote quote = quotes[market];
-        if (quote == null) {
-            throw new AssertionError("listed, but not valid: " + market);
-        }
-        return quote.micros();
-    }
-
-    /** Inserts a pair by its timestamp, searching from the newest, where it nearly always belongs. */
-    private void link(int market, Quote quote) {
+    /** Inserts a pair by its age, searching from the newest, where it nearly always belongs. */
+    private void link(int market) {
         int before = newestMarket;
-        while (before != NOBODY && micros(before) > quote.micros()) {
+        while (before != NOBODY && since[before] > since[market]) {
             before = older[before];
         }
         int after = before == NOBODY ? oldestMarket : newer[before];

@@ -3,7 +3,6 @@ package dsim.algorithms.arbitrage.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.actor.Address;
-import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.FeedAhead;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.QuotesReceived;
 import dsim.algorithms.arbitrage.report.ArbitrageNarration;
 import dsim.trace.TraceEvent;
@@ -16,7 +15,6 @@ class ClockAdviceTest {
 
     private static final QuotesReceived FRESH = new QuotesReceived(1, 0, 0, 0, 0);
     private static final QuotesReceived EXPIRED = new QuotesReceived(0, 1, 0, 0, 0);
-    private static final FeedAhead AHEAD = new FeedAhead(5000);
 
     private static long advice(Object... observations) {
         return Stream.of(observations)
@@ -25,12 +23,6 @@ class ClockAdviceTest {
                 .flatMap(Optional::stream)
                 .filter(sentence -> sentence.contains("clock"))
                 .count();
-    }
-
-    @Test
-    void isNotGivenForAStrayDatagram() {
-        assertEquals(1, advice(FRESH, AHEAD, FRESH, AHEAD));
-        assertEquals(0, advice(FRESH, FRESH, AHEAD));
     }
 
     @Test

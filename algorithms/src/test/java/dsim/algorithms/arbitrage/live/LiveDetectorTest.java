@@ -45,6 +45,7 @@ class LiveDetectorTest {
                         ArbitrageConfig.Search.INCREMENTAL,
                         Optional.empty(),
                         false,
+                        true,
                         true),
                 "",
                 () -> 0));

@@ -59,6 +59,7 @@ class ArbitrageDetectorTest {
                         ArbitrageConfig.Search.INCREMENTAL,
                         warnAhead,
                         backsOff,
+                        true,
                         true),
                 context);
     }
@@ -212,12 +213,12 @@ class ArbitrageDetectorTest {
     }
 
     @Test
-    void acceptsTimestampsInTheFarFuture() {
+    void countsTheAgeFromTheArrivalIfTheTimestampIsInTheFarFuture() {
         detector.onStart();
 
         detector.onMessage(OTHER_PORT, quotes(Quote.LATEST));
 
-        assertEquals(Duration.ofHours(1).plusNanos(1), context.timers().get(Timer.QUOTE_EXPIRY));
+        assertEquals(Duration.ofMillis(1500).plusNanos(1), context.timers().get(Timer.QUOTE_EXPIRY));
     }
 
     @Test
@@ -242,7 +243,7 @@ class ArbitrageDetectorTest {
     }
 
     @Test
-    void warnsIfTheMedianTimestampIsFurtherAheadThanTheLimit() {
+    void notesIfTheMedianTimestampIsFurtherAheadThanTheLimit() {
         detector = detector(Clock.OWN, Optional.of(Duration.ofSeconds(1)), false);
         context.setNow(Instant.ofEpochSecond(10));
         detector.onStart();

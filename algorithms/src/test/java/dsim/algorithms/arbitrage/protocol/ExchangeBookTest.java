@@ -58,6 +58,7 @@ class ExchangeBookTest {
                     search,
                     Optional.empty(),
                     false,
+                    true,
                     true));
             ExchangeBook book = new ExchangeBook(board);
             Map<String, Cycle> open = new HashMap<>();
