@@ -83,6 +83,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .localResult(BitcoinLab::tally)
                 .revision(2, "a list above its limit and a disconnect after getdata are given their true causes")
                 .revision(3, "a fetch ends when the client first has its block", "fetch.duration")
+                .revision(4, "a test block whose signatures were not checked is vacuous", "bitcoin-block")
                 .check(
                         "block-fetched",
                         "every started client has fetched its block. The check is never vacuous",
@@ -126,6 +127,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .revision(2, "a list above the limit of the protocol ends the connection")
                 .revision(3, "a node that has accepted no block has a tip too", "best-blocks", "tips-agree")
                 .revision(4, "a tampered block without a proof of work must be rejected", "tampered-refused")
+                .revision(5, "sendaddrv2 or wtxidrelay after verack ends the connection")
                 .transport(config -> transport(config.network().network()))
                 .check(
                         "tampered-refused",

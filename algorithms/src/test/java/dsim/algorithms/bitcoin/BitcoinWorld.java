@@ -63,7 +63,7 @@ public final class BitcoinWorld {
     public static PeerConfig node(NodeProfile family, ServedBlocks chain, int height) {
         RealBlocks.chain(chain);
         return new PeerConfig(
-                family, chain, OptionalInt.of(height), Optional.empty(), 0, true, false, false, false, false);
+                family, chain, OptionalInt.of(height), Optional.empty(), 0, true, false, false, false, false, true);
     }
 
     /** A node of the long regtest chain. It treats {@code getheaders} as its family does on an old chain of the main network. */
@@ -79,7 +79,8 @@ public final class BitcoinWorld {
                 silentHeaders,
                 false,
                 false,
-                false);
+                false,
+                true);
     }
 
     /** A client with the defaults of its parameters. It submits nothing. */

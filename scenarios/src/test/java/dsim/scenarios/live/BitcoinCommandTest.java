@@ -1,6 +1,7 @@
 package dsim.scenarios.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -191,7 +193,7 @@ class BitcoinCommandTest {
         Shell.Said hex = live("--offline 151.hex --network regtest --height 151");
         Shell.Said raw = live("--offline 151.bin --network regtest --height 151");
 
-        assertEquals(ExitCode.OK, hex.exitCode(), hex.err());
+        assertEquals(5, hex.exitCode(), hex.err());
         assertEquals(raw.out().replace("151.bin", "151.hex"), hex.out());
         assertTrue(raw.out().contains("5 spend unknown outputs"), raw.out());
     }
@@ -325,6 +327,23 @@ class BitcoinCommandTest {
         assertEquals(
                 report.get("tampering").get("new-hash"),
                 JSON.readTree(said.out()).get("block").get("hash"));
+    }
+
+    @Test
+    void callsATestBlockValidOnlyIfItHasCheckedItsSignatures() {
+        json("--offline shipped --network regtest --height 151 --write-block tampered.hex");
+
+        JsonNode original = json("--offline shipped --network regtest --height 151 --no-tamper");
+
+        assertEquals("pass", original.get("verdict").asString());
+        assertTrue(original.get("valid").asBoolean());
+        for (String tampering : List.of("", " --no-tamper")) {
+            Shell.Said said = live("--offline tampered.hex --json" + tampering);
+            JsonNode forged = JSON.readTree(said.out());
+            assertEquals(5, said.exitCode());
+            assertTrue(forged.get("valid").isNull());
+            assertFalse(said.out().contains("is valid"), said.out());
+        }
     }
 
     @Test

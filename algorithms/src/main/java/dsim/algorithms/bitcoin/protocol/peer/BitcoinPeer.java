@@ -136,9 +136,8 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
             onHeaders(session, headers.headers());
         } else if (message instanceof BlockMessage it) {
             onBlock(session, it.block());
-        } else if (message instanceof Other other && other.command().equals("mempool")) {
-            responder.onMisbehavior(
-                    session, Misbehavior.MEMPOOL_WITHOUT_BLOOM, "mempool", "requested unconfirmed transactions");
+        } else if (message instanceof Other other) {
+            responder.onOtherMessage(session, other.command());
         }
     }
 

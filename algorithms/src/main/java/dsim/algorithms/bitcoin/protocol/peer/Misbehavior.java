@@ -17,7 +17,10 @@ import java.util.Objects;
  *
  * <p>Source: observed reactions of Bitcoin Core 31.99, Bitcoin Knots 29.4, btcd 0.26.1 and bcoin 2.2.0, in this order.
  * Assumptions: Knots reacts like Core where it was not tested; for {@code FORM}, {@code HEADER_TIME}, {@code OVERSIZE}
- * and {@code INPUTS} the reaction to the most similar violation is used.
+ * and {@code INPUTS} the reaction to the most similar violation is used. The reactions to late feature messages (BIP
+ * 155 and 339) were not observed, but follow the source code of Core and btcd.
+ *
+ * <p>Add new constants at the end, because the digests of stored runs depend on the positions.
  *
  * <p>{@code NO_MAGIC_FIRST} can be an encrypted handshake (BIP 324), which is not supported. A caller that is
  * disconnected without an answer retries without encryption; after an answer it would wait.
@@ -55,7 +58,10 @@ public enum Misbehavior {
     FORM(0x10, DISCONNECTS, IGNORES, REJECTS, REJECTS_AND_BANS, "block is not well formed"),
     INPUTS(0x10, DISCONNECTS, IGNORES, REJECTS, REJECTS_AND_BANS, "output is unknown or already spent"),
     COINBASE_VALUE(0x10, DISCONNECTS, IGNORES, REJECTS, REJECTS_AND_BANS, "coinbase pays more than expected value"),
-    SCRIPTS(0x10, DISCONNECTS, IGNORES, REJECTS, REJECTS_AND_BANS, "failed to validate input: false stack entry");
+    SCRIPTS(0x10, DISCONNECTS, IGNORES, REJECTS, REJECTS_AND_BANS, "failed to validate input: false stack entry"),
+
+    LATE_SENDADDRV2(0x01, DISCONNECTS, DISCONNECTS, DISCONNECTS, IGNORES, "sendaddrv2 must come before verack"),
+    LATE_WTXIDRELAY(0x01, DISCONNECTS, DISCONNECTS, IGNORES, IGNORES, "wtxidrelay must come before verack");
 
     /** The code in a {@code reject} message (BIP 61). */
     final int code;

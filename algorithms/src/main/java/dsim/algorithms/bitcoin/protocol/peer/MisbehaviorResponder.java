@@ -54,6 +54,17 @@ final class MisbehaviorResponder {
         }
     }
 
+    /** Handles a message after the handshake for which the node has no use. Most of these messages are harmless. */
+    void onOtherMessage(Session session, String command) {
+        if (command.equals("mempool")) {
+            onMisbehavior(session, Misbehavior.MEMPOOL_WITHOUT_BLOOM, command, "requested unconfirmed transactions");
+        } else if (command.equals("sendaddrv2") && config.refusesLateFeatures()) {
+            onMisbehavior(session, Misbehavior.LATE_SENDADDRV2, command, "sent sendaddrv2 after verack");
+        } else if (command.equals("wtxidrelay") && config.refusesLateFeatures()) {
+            onMisbehavior(session, Misbehavior.LATE_WTXIDRELAY, command, "sent wtxidrelay after verack");
+        }
+    }
+
     void onInvalidFrame(Session session, InvalidFrame frame) {
         Misbehavior misbehavior = switch (frame.error()) {
             case NO_MAGIC -> session.version.isEmpty() ? Misbehavior.NO_MAGIC_FIRST : Misbehavior.WRONG_MAGIC;

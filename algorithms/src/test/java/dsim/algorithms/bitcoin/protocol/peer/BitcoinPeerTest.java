@@ -275,6 +275,26 @@ class BitcoinPeerTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "core, sendaddrv2, close",
+        "core, wtxidrelay, close",
+        "core, sendheaders, ''",
+        "knots, sendaddrv2, close",
+        "knots, wtxidrelay, close",
+        "btcd, sendaddrv2, close",
+        "btcd, wtxidrelay, ''",
+        "bcoin, sendaddrv2, ''",
+        "bcoin, wtxidrelay, ''"
+    })
+    void reactsToAFeatureMessageAfterVerack(String family, String command, String expected) {
+        Actor<BitcoinMessage, PeerTimer> node = met(family);
+
+        node.onMessage(CALLER, new Other(command, ByteString.empty()));
+
+        assertEquals(expected, did());
+    }
+
+    @ParameterizedTest
     @CsvSource({"core, close", "knots, ''", "btcd, ''", "bcoin, ''"})
     void reactsToARequestForUnconfirmedTransactions(String family, String expected) {
         Actor<BitcoinMessage, PeerTimer> node = met(family);
