@@ -33,7 +33,7 @@ class ClearCycleSearchTest {
             ClearCycleSearch search = new ClearCycleSearch(rates);
             for (int micros = 0; micros < 300; micros++) {
                 Quote quote = drawn(random, values, micros, 2 + seed % 5);
-                rates.put(rates.market(quote), quote);
+                rates.put(rates.market(quote), quote, quote.micros());
                 rates.expire(micros - 15);
                 changes.forEach(search::onChange);
                 changes.clear();
