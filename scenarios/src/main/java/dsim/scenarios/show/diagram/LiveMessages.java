@@ -164,7 +164,7 @@ public final class LiveMessages {
     }
 
     /** A peer that is no node of the scenario has its whole address as its host. */
-    private static boolean isNode(Address peer) {
+    static boolean isNode(Address peer) {
         return !peer.host().contains(":");
     }
 
