@@ -7,6 +7,7 @@ import dsim.actor.Storage;
 import dsim.document.Document;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -134,6 +135,11 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         return parts.shorthand.apply(argument);
     }
 
+    /** See {@link Builder#implying}. */
+    public ImmutableMap<String, String> implied(Map<String, String> chosen) {
+        return parts.implied.apply(chosen);
+    }
+
     /** See {@link Builder#expecting}. */
     public Optional<String> expectations(C config) {
         return parts.expectations.apply(config);
@@ -202,6 +208,7 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
                 ImmutableMap.builder();
         private Optional<DialectPort> dialectPort = Optional.empty();
+        private Function<Map<String, String>, ImmutableMap<String, String>> implied = chosen -> ImmutableMap.of();
         private Function<String, ImmutableMap<String, String>> shorthand = argument -> ImmutableMap.of();
         private Function<C, Optional<String>> expectations = config -> Optional.empty();
         private boolean isIpv4Only;
@@ -288,6 +295,15 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
          */
         public Builder<C, M, O> shorthand(Function<String, ImmutableMap<String, String>> parameters) {
             shorthand = parameters;
+            return this;
+        }
+
+        /**
+         * Derives defaults from the values that the user has chosen, or that dsim tries after a refusal. Both maps
+         * contain values as they are written, by the names of their options.
+         */
+        public Builder<C, M, O> implying(Function<Map<String, String>, ImmutableMap<String, String>> defaults) {
+            implied = defaults;
             return this;
         }
 

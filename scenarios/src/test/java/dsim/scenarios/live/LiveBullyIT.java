@@ -99,15 +99,50 @@ class LiveBullyIT {
                 Running leader = shell.start(member(gcd.port(), "300,3000000"))) {
             leader.prints("is the new coordinator");
 
-            Shell.Said said = shell.runUntil("follows 300/3000000", member(gcd.port(), "20,1234567"));
+            Shell.Said said = shell.runUntil("follows 300/3000000", member(gcd.port(), "320,1234567"));
 
             said.assertSays(
                     ExitCode.OK,
                     " 300/3000000 1 (ELECTION 1)",
                     "(leaderless 1, agreed 1, elections 1, restarted 0)",
-                    "At the end, the leader is 300/3000000, a member of another program.");
+                    "At the end, the leader is 300/3000000, a member of another program; in this run, the fewest days win.");
             assertTrue(said.out().matches("(?s).*\\nTimeline\\n[^\\n]*\\n[ 0-9.]+ 300/3000000\\n.*"), said.out());
             assertFalse(said.out().contains("PASS") || said.out().contains("ELECTION to 127.0.0.1"), said.out());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "f22, --seed, 1, fewest",
+        "f22, --dialect, any, fewest",
+        "f22, --dialect, f22, most",
+        "f22, --order, largest, most",
+        "f24, --seed, 1, most",
+        "f25, --set, join-verb=HOWDY, most",
+        "f25, --order, smallest, fewest"
+    })
+    void letsTheFewestDaysWinUnlessItKnowsTheHandout(String dialect, String option, String value, String winner) {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--dialect", dialect)) {
+            shell.runUntil("p1 is the new coordinator", member(gcd.port(), "20,1234567", option, value))
+                    .assertSays(ExitCode.OK, "the " + winner + " days win");
+        }
+    }
+
+    @Test
+    void isVacuousIfAMemberHasTheOppositeOrder() {
+        Shell shell = Shell.in(directory);
+        try (Running gcd = shell.start("serve", "gcd", "--port", "0");
+                Running own =
+                        shell.start(member(gcd.port(), "20,1234567", "--dialect", "f23", "--order", "smallest"))) {
+            own.prints("is the new coordinator");
+            try (Running other = shell.start(member(gcd.port(), "300,3000000", "--dialect", "f23"))) {
+                other.prints("is the new coordinator");
+
+                own.prints("The group disagrees")
+                        .stop()
+                        .assertSays(5, "300/3000000 lets the most days win", "--order largest");
+            }
         }
     }
 

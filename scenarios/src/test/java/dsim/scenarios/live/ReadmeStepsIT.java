@@ -28,14 +28,14 @@ class ReadmeStepsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"largest, smallest", "smallest, largest"})
-    void offerBotsAndTheOtherOrder(String order, String other) {
+    @CsvSource({"largest, most", "smallest, fewest"})
+    void offerBotsAndNameTheOrder(String order, String winner) {
         try (Running gcd = start("serve gcd --port 0 --members 2");
                 Running member = start("live bully 127.0.0.1:" + gcd.port()
                         + " --identity 9,1000000 --answer-within 5min --coordinator-within 10min --order " + order)) {
             Shell.Said said = member.prints("only greet").stop();
 
-            said.assertSays(ExitCode.OK, "--bots", "--order " + other);
+            said.assertSays(ExitCode.OK, "--bots", winner + " days win");
             assertFalse(said.out().contains("Unexpected message"), said.out());
         }
     }

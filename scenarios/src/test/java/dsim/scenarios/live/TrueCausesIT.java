@@ -144,15 +144,4 @@ class TrueCausesIT {
             }
         }
     }
-
-    @ParameterizedTest
-    @CsvSource({"'', true", "' --order smallest', false"})
-    void sayAtTheStartWhichBirthdayWins(String order, boolean doMostDaysWin) throws IOException {
-        try (ServerSocket gcd = server()) {
-            Shell.Said said = run("live bully 127.0.0.1:" + gcd.getLocalPort()
-                    + " --birthday 05-15 --su-id 1234567 --for 1ms" + order);
-
-            assertEquals(doMostDaysWin, said.out().contains("most days"), said.out());
-        }
-    }
 }

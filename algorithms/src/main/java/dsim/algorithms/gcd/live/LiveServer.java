@@ -12,7 +12,9 @@ public record LiveServer(
         @Param(value = "number of members that elect", byDefault = "0", min = "0", max = "200")
         int bots,
 
-        @Param(value = "which identity wins among the bots", byDefault = "largest")
+        @Param(
+                value = "which identity wins among the bots; with a named dialect, the largest by default",
+                byDefault = "smallest")
         IdOrder order,
 
         @Param(value = "number of members that greet", byDefault = "0", min = "0", max = "200")

@@ -8,6 +8,7 @@ import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.algorithms.pickle.PythonText;
 import dsim.trace.TraceEvent;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -39,6 +40,11 @@ public final class ServerWarnings implements AdvisingObserver {
             refusals.add(daemon + " has refused a request, so its client got only this string: "
                     + PythonText.line(Ascii.truncate(request.answer().text(), SHOWN, "...")) + ".");
         }
+    }
+
+    @Override
+    public Optional<String> doubt() {
+        return conflicts.doubt();
     }
 
     @Override

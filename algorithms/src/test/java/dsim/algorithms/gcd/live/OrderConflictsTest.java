@@ -143,4 +143,58 @@ class OrderConflictsTest {
             on(TraceEvent.Kind.DELIVER, election(Optional.empty()));
         });
     }
+
+    @Test
+    void nameOneWrongMemberAmongFourWithoutAdvisingItsOrder() {
+        listFourOthers();
+
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ofMinutes(1)));
+        assertTrue(conflicts.doubt().orElseThrow().contains(RIVAL.toString()));
+    }
+
+    @Test
+    void adviseTheOrderThatThreeOfFourMembersShow() {
+        listFourOthers();
+
+        assertTrue(warnsAfterOneAnnouncementAt(
+                Duration.ofMinutes(1), election(Optional.of(higher(1))), election(Optional.of(higher(2)))));
+        assertTrue(conflicts.doubt().orElseThrow().contains(higher(2).toString()));
+    }
+
+    @Test
+    void haveNoDoubtIfTheRivalShowsTheSameOrder() {
+        assertAdvice("--dialect", () -> on(TraceEvent.Kind.DELIVER, election(Optional.of(RIVAL))));
+
+        assertEquals(Optional.empty(), conflicts.doubt());
+    }
+
+    @Test
+    void concludeNothingFromUnansweredProbes() {
+        listFourOthers();
+        on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.Joined(SELF, IdOrder.LARGEST));
+        on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.ElectionStarted());
+        on(TraceEvent.Kind.DELIVER, new GroupMessage.Ok(Optional.empty(), ImmutableMap.of(), Optional.empty()));
+        on(TraceEvent.Kind.DELIVER, election(Optional.empty()));
+        on(
+                TraceEvent.Kind.DELIVER,
+                new GroupMessage.Coordinator(Optional.empty(), Optional.empty(), ImmutableMap.of(), Optional.empty()));
+
+        for (int probe = 0; probe < 5; probe++) {
+            on(TraceEvent.Kind.SEND, new GroupMessage.Probe());
+        }
+
+        assertEquals(List.of(), conflicts.warnings());
+        assertEquals(Optional.empty(), conflicts.doubt());
+    }
+
+    private static ProcessId higher(int days) {
+        return new ProcessId(SELF.days() + days, 2_000_000);
+    }
+
+    private void listFourOthers() {
+        on(
+                TraceEvent.Kind.DELIVER,
+                new GroupMessage.Members(ImmutableMap.of(
+                        SELF, NODE, RIVAL, OTHER, higher(1), OTHER, higher(2), OTHER, higher(3), OTHER)));
+    }
 }

@@ -30,7 +30,7 @@ class GroupAnswerTest {
         followHighAfterAnnouncementOf(Optional.empty());
 
         String answer = String.join(" ", new GroupAnswer(group).answer().sentences());
-        assertTrue(answer.contains(LOW.toString()) && answer.contains("--order"), answer);
+        assertTrue(answer.contains(LOW.toString()) && answer.contains("opposite"), answer);
         assertFalse(answer.contains("wins"), answer);
 
         on(Kind.DELIVER, "low", new GroupMessage.ProbeAnswer());

@@ -130,7 +130,7 @@ public final class LiveRunReport {
             report = report.presented(plain -> plain.withVerdictWord(Status.PASS, "done"));
         }
         report = withUnread(report);
-        return isTruncated ? withoutVerdict(report) : withDelay(withPeers(report));
+        return isTruncated ? withoutVerdict(report) : withDelay(withPeers(withDoubt(report)));
     }
 
     private Optional<Document> ownReport(ProgressListener progress) {
@@ -148,7 +148,7 @@ public final class LiveRunReport {
         inputs().describeIn(report);
         if (!changes.unchecked().isEmpty()) {
             report.fact(new Fact(
-                    "unchecked", "not checked", String.join(", ", changes.unchecked()) + ": faults need --as-planned"));
+                    "unchecked", "not checked", String.join(", ", changes.unchecked()) + ": the faults were left out"));
         }
         return isTruncated ? report : report.fact(Facts.fact("ended", ended()));
     }
@@ -305,6 +305,15 @@ public final class LiveRunReport {
         Document counted =
                 findings.reach().map(reach -> report.with(reach.facts())).orElse(report);
         return sentences.isEmpty() ? counted : answering(counted, sentences.toArray(String[]::new));
+    }
+
+    private Document withDoubt(Document report) {
+        if (report.status() != Status.PASS || !(observer instanceof AdvisingObserver adviser)) {
+            return report;
+        }
+        return adviser.doubt()
+                .map(doubt -> report.withVerdict(Status.VACUOUS, doubt))
+                .orElse(report);
     }
 
     private Document withDelay(Document report) {
