@@ -10,21 +10,30 @@ import dsim.check.Metric;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts the messages of elections when they are sent: {@code election.messages}. The value is the total. */
+/**
+ * Counts the messages of elections when they are sent: {@code election.messages}. The value is the total. There is no
+ * value if {@link UncountedMessages} finds a part of the cost in doubt.
+ */
 public final class ElectionMessages implements Metric {
 
-    private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Kind.START, Kind.CRASH, Kind.SEND);
+    private static final ImmutableSet<Kind> KINDS = Sets.immutableEnumSet(Kind.START, Kind.CRASH, Kind.SEND, Kind.DROP);
 
     private final ImmutableMap<Class<?>, String> counted;
     private final ImmutableMap<Class<?>, String> others;
     private final Map<String, Tally> tallies = new LinkedHashMap<>();
     private final ElectionVerbs verbs = new ElectionVerbs();
     private final Set<Address> down = new LinkedHashSet<>();
+    private final UncountedMessages uncounted = new UncountedMessages();
+
+    /** The programs' replies to an ELECTION whose names are unknown, by type. */
+    private final Map<String, Tally> replies = new HashMap<>();
+
     private long total;
 
     /**
@@ -42,6 +51,7 @@ public final class ElectionMessages implements Metric {
 
     @Override
     public void on(TraceEvent event) {
+        uncounted.on(event);
         switch (event.kind()) {
             case START -> down.remove(event.node());
             case CRASH -> down.add(event.node());
@@ -64,6 +74,9 @@ public final class ElectionMessages implements Metric {
             verbs.onElection(send);
         }
         Tally tally = tallies.get(kind);
+        if (uncounted.isUnknownReply()) {
+            tally = replies.computeIfAbsent(((Payload) send.subject()).type(), name -> new Tally());
+        }
         if (tally != null) {
             tally.all++;
             total += counted.containsValue(kind) ? 1 : 0;
@@ -71,6 +84,7 @@ public final class ElectionMessages implements Metric {
         }
     }
 
+    /** Leaves out the answers with unknown names, because only the whole run shows whether they count. */
     @Override
     public double measuredValueOrZero() {
         return (double) total;
@@ -82,24 +96,38 @@ public final class ElectionMessages implements Metric {
 
     @Override
     public Measurement measurement() {
+        if (uncounted.isCostInDoubt()) {
+            return Measurement.NONE;
+        }
+        ElectionCost cost = cost();
         ImmutableMap.Builder<String, Double> parts = ImmutableMap.builder();
-        parts.putAll(cost().parts());
+        parts.putAll(cost.parts());
         costOf(others).kinds().forEach((kind, count) -> parts.put(kind, count.all()));
-        return Measurement.of(total, (double) total, parts.buildOrThrow());
+        return Measurement.of((long) cost.total().all(), cost.total().all(), parts.buildOrThrow());
     }
 
     private ElectionCost costOf(ImmutableMap<Class<?>, String> types) {
         ImmutableMap.Builder<String, Count> kinds = ImmutableMap.builder();
         tallies.forEach((kind, tally) -> {
             if (types.containsValue(kind)) {
-                kinds.put(kind, new Count(tally.all, tally.toDead));
+                kinds.put(kind, kind.equals(ElectionCost.OK) ? tally.count().plus(unknownAnswers()) : tally.count());
             }
         });
         return new ElectionCost(kinds.buildOrThrow());
     }
 
+    private Count unknownAnswers() {
+        return uncounted.countedAnswers().stream()
+                .map(type -> replies.getOrDefault(type, new Tally()).count())
+                .reduce(Count.ZERO, Count::plus);
+    }
+
     private static final class Tally {
         private long all;
         private long toDead;
+
+        Count count() {
+            return new Count(all, toDead);
+        }
     }
 }

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
+import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
@@ -16,17 +17,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the types of programs' messages that {@code election.messages} does not know, and suggests how to count them.
+ * Finds the types of messages whose names {@link ElectionVerbs} does not know. Bully's answer to an ELECTION counts
+ * under any name. For the other types, this class says whether they leave the cost in doubt, and suggests how to count
+ * them.
  */
 public final class UncountedMessages implements TraceSink {
 
     /** The type that dsim gives to the rest of a message that it has split. */
     public static final String CONTINUED = "Continued";
 
-    private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(TraceEvent.Kind.SEND);
+    private static final ImmutableSet<TraceEvent.Kind> KINDS = Sets.immutableEnumSet(
+            TraceEvent.Kind.SEND, TraceEvent.Kind.DROP, TraceEvent.Kind.START, TraceEvent.Kind.CRASH);
     private static final int NAMED_MAX = 16;
 
     /** The names that suggest each kind. A whole name must match, because {@code WHO_IS_LEADER} announces nothing. */
@@ -54,6 +59,10 @@ public final class UncountedMessages implements TraceSink {
             this.kind = ElectionVerbs.kindOfType(name);
         }
 
+        boolean is(String wanted) {
+            return kind.isPresent() && kind.get().equals(wanted);
+        }
+
         boolean isNamedLike(String wanted) {
             return Ascii.toUpperCase(name)
                     .replaceAll("_|MESSAGE|MSG|^(HANDLE|SEND|RECEIVE)", "")
@@ -74,6 +83,19 @@ public final class UncountedMessages implements TraceSink {
 
     private final Map<String, Type> types = new LinkedHashMap<>();
     private final Map<Direction, Type> unanswered = new HashMap<>();
+    private final ElectionRoutes routes = new ElectionRoutes();
+    private final Predicate<Object> isFollowed;
+    private boolean isUnknownReply;
+
+    /** Follows the messages of programs. */
+    public UncountedMessages() {
+        this(Payload.class::isInstance);
+    }
+
+    /** Follows the messages that meet a condition. */
+    public UncountedMessages(Predicate<Object> isFollowed) {
+        this.isFollowed = isFollowed;
+    }
 
     @Override
     public ImmutableSet<TraceEvent.Kind> kinds() {
@@ -82,15 +104,46 @@ public final class UncountedMessages implements TraceSink {
 
     @Override
     public void on(TraceEvent event) {
-        if (event.kind() == TraceEvent.Kind.SEND
-                && event.subject() instanceof Payload message
-                && !message.type().equals(CONTINUED)) {
-            Type type = types.computeIfAbsent(message.type(), Type::new);
-            type.count++;
-            Optional.ofNullable(unanswered.remove(new Direction(event.peer(), event.node())))
-                    .ifPresent(type.repliesTo::add);
-            unanswered.put(new Direction(event.node(), event.peer()), type);
+        isUnknownReply = false;
+        if (event.kind() == TraceEvent.Kind.START || event.kind() == TraceEvent.Kind.CRASH) {
+            routes.onChange();
+        } else if (event.kind() == TraceEvent.Kind.SEND && isFollowed.test(event.subject())) {
+            onSend(event, MessageTypes.nameOf(event.subject()));
+        } else if (event.kind() == TraceEvent.Kind.DROP && isFollowed.test(event.subject())) {
+            Type type = types.get(MessageTypes.nameOf(event.subject()));
+            if (type != null && type.kind.isEmpty() && answersElections(type)) {
+                routes.onLostAnswer();
+            }
         }
+    }
+
+    private void onSend(TraceEvent send, String name) {
+        if (name.equals(CONTINUED)) {
+            return;
+        }
+        Type type = types.computeIfAbsent(name, Type::new);
+        type.count++;
+        Type request = unanswered.remove(new Direction(send.peer(), send.node()));
+        unanswered.put(new Direction(send.node(), send.peer()), type);
+        if (request != null) {
+            type.repliesTo.add(request);
+            isUnknownReply = type.kind.isEmpty() && request.is(ElectionCost.ELECTION);
+        }
+        if (isUnknownReply) {
+            routes.onAnswer(send.node().host(), send.peer().host());
+        } else if (type.is(ElectionCost.ELECTION)) {
+            routes.onElection(send.node().host(), send.peer().host());
+        } else if (type.is(ElectionCost.COORDINATOR)) {
+            routes.onChange();
+        }
+    }
+
+    /**
+     * Whether the latest event has sent an unknown type in reply to an ELECTION. That message counts if its type turns
+     * out to be among the {@link #countedAnswers}.
+     */
+    public boolean isUnknownReply() {
+        return isUnknownReply;
     }
 
     /** Whether the programs have sent a type that starts an election. */
@@ -103,23 +156,45 @@ public final class UncountedMessages implements TraceSink {
         return !missingKinds().isEmpty();
     }
 
-    /** Whether the start of an election or its answer is missing, although an unknown type may stand for it. */
-    public boolean lacksStep() {
-        return missingKinds().contains(ElectionCost.ELECTION)
-                || (missingKinds().contains(ElectionCost.OK)
-                        && !guesses(ElectionCost.OK).isEmpty());
+    /** Whether no type starts an election, although an unknown type may do so. */
+    public boolean lacksStart() {
+        return missingKinds().contains(ElectionCost.ELECTION);
     }
 
-    /** The unknown types that answer elections, if no type counts as OK. */
-    public List<String> uncountedAnswers() {
-        return known(ElectionCost.OK).isPresent()
-                ? List.of()
-                : candidates(ElectionCost.OK).stream().map(type -> type.name).toList();
+    /**
+     * Whether an unknown type probably belongs to the cost: its name suggests a missing step, or it is a doubtful
+     * answer.
+     */
+    boolean isCostInDoubt() {
+        return missingKinds().stream()
+                .anyMatch(kind -> kind.equals(ElectionCost.OK)
+                        ? hasElection()
+                        : !guesses(kind).isEmpty());
+    }
+
+    /** The unknown types that count as OK, because they answer an ELECTION that goes to several peers. */
+    public List<String> countedAnswers() {
+        return routes.goToSeveralPeers() ? answers() : List.of();
+    }
+
+    /**
+     * The unknown types that answer elections in a run that may be Bully, where they count, or a ring, where they do
+     * not.
+     */
+    public List<String> doubtfulAnswers() {
+        return routes.goToSeveralPeers() || routes.formCircle() ? List.of() : answers();
+    }
+
+    private List<String> answers() {
+        if (types.values().stream().anyMatch(type -> type.is(ElectionCost.OK) && answersElections(type))) {
+            return List.of();
+        }
+        return candidates(ElectionCost.OK).stream().map(type -> type.name).toList();
     }
 
     /** Names the unknown types, with a line for the scenario that would count them. Empty if all types are known. */
     public Optional<String> advice() {
-        List<Type> unknown = unknown();
+        List<Type> unknown = uncounted();
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
@@ -135,7 +210,9 @@ public final class UncountedMessages implements TraceSink {
                 .collect(Collectors.joining(", "));
         String spareKind = known(ElectionCost.OK).isEmpty() ? ElectionCost.OK : ElectionCost.ELECTION;
         return Optional.of("election.messages did not count " + named
-                + (missing.isEmpty() ? ", which is right for registrations and heartbeats" : "")
+                + (missing.isEmpty()
+                        ? ", which is right for registrations, heartbeats and a ring's acknowledgements"
+                        : "")
                 + (isGuessed
                         ? ". Judging by the names, the group of nodes needs"
                         : ". Does one of these types start an election (ELECTION), answer it (OK) or announce the leader (COORDINATOR)?"
@@ -158,19 +235,21 @@ public final class UncountedMessages implements TraceSink {
                 .toList();
     }
 
-    private Optional<Type> known(String kind) {
-        return types.values().stream()
-                .filter(type -> type.kind.equals(Optional.of(kind)))
-                .findFirst();
+    private List<Type> uncounted() {
+        List<String> answers = countedAnswers();
+        return unknown().stream().filter(type -> !answers.contains(type.name)).toList();
     }
 
-    /**
-     * The kinds for which an unknown type may stand. A ring has no OK, so OK is missing only if an unknown type answers
-     * elections.
-     */
+    private Optional<Type> known(String kind) {
+        return types.values().stream().filter(type -> type.is(kind)).findFirst();
+    }
+
+    /** The kinds for which an uncounted type may stand. */
     private List<String> missingKinds() {
         return LIKELY_NAMES.keySet().stream()
-                .filter(kind -> known(kind).isEmpty() && !candidates(kind).isEmpty())
+                .filter(kind -> kind.equals(ElectionCost.OK)
+                        ? !doubtfulAnswers().isEmpty()
+                        : known(kind).isEmpty() && !uncounted().isEmpty())
                 .toList();
     }
 

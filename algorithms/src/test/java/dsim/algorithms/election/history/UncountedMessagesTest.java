@@ -26,7 +26,7 @@ class UncountedMessagesTest {
         send("p1", "p2", "type_1");
         send("p2", "p1", "type_2");
 
-        assertEquals(List.of("type_2"), uncounted.uncountedAnswers());
+        assertEquals(List.of("type_2"), uncounted.doubtfulAnswers());
         assertTrue(
                 uncounted.advice().orElseThrow().endsWith("{ELECTION: '^TYPE$', OK: '^TYPE$', COORDINATOR: '^TYPE$'}"));
     }
@@ -65,5 +65,45 @@ class UncountedMessagesTest {
         List.of("HEARTBEAT", "WHO_IS_LEADER", "LEADER_ELECTION", "KING").forEach(type -> send("p1", "p2", type));
 
         assertTrue(uncounted.advice().orElseThrow().endsWith("{ELECTION: '^LEADER_ELECTION$', COORDINATOR: '^TYPE$'}"));
+    }
+
+    @Test
+    void countsTheAnswerToAnElectionThatGoesToSeveralPeers() {
+        List.of("p2", "p3").forEach(peer -> send("p1", peer, "ELECTION"));
+        List.of("p2", "p3").forEach(peer -> send(peer, "p1", "STOP"));
+
+        assertEquals(List.of("STOP"), uncounted.countedAnswers());
+        assertTrue(uncounted.advice().isEmpty());
+    }
+
+    @Test
+    void countsTheAnswerAlsoIfThePeersAreAskedInTurn() {
+        for (String peer : List.of("p2", "p3")) {
+            send("p1", peer, "ELECTION");
+            send(peer, "p1", "STOP");
+        }
+
+        assertEquals(List.of("STOP"), uncounted.countedAnswers());
+    }
+
+    @Test
+    void leavesOutTheAcknowledgementsOfARingThatPassesOverADeadNode() {
+        send("p1", "p2", "ELECTION");
+        send("p2", "p1", "REPLY");
+        send("p2", "p3", "ELECTION");
+        send("p2", "p1", "ELECTION");
+        send("p1", "p2", "REPLY");
+
+        assertEquals(List.of(), uncounted.countedAnswers());
+        assertFalse(uncounted.isCostInDoubt());
+    }
+
+    @Test
+    void doubtsTheAnswerBetweenOnlyTwoNodes() {
+        send("p1", "p2", "ELECTION");
+        send("p2", "p1", "STOP");
+
+        assertEquals(List.of("STOP"), uncounted.doubtfulAnswers());
+        assertTrue(uncounted.isCostInDoubt());
     }
 }

@@ -31,6 +31,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (rows.stream().allMatch(row -> row.finished().isEmpty())) {
             sections.add(answer.leadingWith(1), costs());
+        } else if (rows.stream().allMatch(row -> total(row).isEmpty())) {
+            sections.add(answer.showing(byType()).leadingWith(1), costs(), byType());
         } else {
             sections.add(answer.showing(byType()).leadingWith(1), chart(), costs(), byType());
         }
@@ -75,17 +77,17 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         "",
                         "finished",
                         row -> row.finished().size() + "/" + row.trials().size())
-                .numbers("", "messages", row -> messages(row.messages().map(Summary::median)))
+                .numbers("", "messages", row -> messages(total(row).map(Summary::median)))
                 .numbers(
                         "",
                         "range",
-                        row -> row.messages()
+                        row -> total(row)
                                 .map(all -> Numbers.grouped(all.min(), 0) + "–" + Numbers.grouped(all.max(), 0)))
                 .numbers("", "time", row -> row.seconds().map(Numbers::seconds));
         if (wording().isComparable()) {
             table.numbers("", "Bully", CostRow::bully).numbers("", "ring", CostRow::ring);
         } else if (wording().hasTwoCounts()) {
-            table.numbers("", "with all types", CostReport::ofAllTypes);
+            table.numbers("", "with all types", this::ofAllTypes);
         }
         return table.build();
     }
@@ -102,8 +104,13 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         return table.build();
     }
 
-    private static Value ofAllTypes(CostRow row) {
-        return messages(row.median(ElectionCount::messagesOfAllTypes));
+    /** The cost of a row's elections; empty if a part of it is in doubt. */
+    private Optional<Summary> total(CostRow row) {
+        return wording().hasTotals() ? row.messages() : Optional.empty();
+    }
+
+    private Value ofAllTypes(CostRow row) {
+        return total(row).isEmpty() ? Value.NONE : messages(row.median(ElectionCount::messagesOfAllTypes));
     }
 
     private static Value medianOf(String type, CostRow row) {
@@ -127,10 +134,10 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 .numbers("runs", "", row -> row.trials().size())
                 .numbers("agreed", "", CostRow::agreedRuns)
                 .numbers("finished", "", row -> row.finished().size())
-                .numbers("messages", "", row -> messages(row.messages().map(Summary::median)))
-                .numbers("messagesMin", "", row -> messages(row.messages().map(Summary::min)))
-                .numbers("messagesMax", "", row -> messages(row.messages().map(Summary::max)))
-                .numbers("messagesOfAllTypes", "", CostReport::ofAllTypes)
+                .numbers("messages", "", row -> messages(total(row).map(Summary::median)))
+                .numbers("messagesMin", "", row -> messages(total(row).map(Summary::min)))
+                .numbers("messagesMax", "", row -> messages(total(row).map(Summary::max)))
+                .numbers("messagesOfAllTypes", "", this::ofAllTypes)
                 .numbers("seconds", "", row -> row.seconds().map(seconds -> Value.of(seconds, 3)))
                 .numbers("bully", "", CostRow::bully)
                 .numbers("ring", "", CostRow::ring);
@@ -139,6 +146,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
     }
 
     private Table runs() {
+        boolean hasTotals = wording().hasTotals();
         Table.Columns<Trial> table = Table.of("runs", "Runs", trials())
                 .numbers("live", "live", trial -> trial.setup().size())
                 .numbers("loss", "loss", trial -> loss(trial.setup()))
@@ -149,7 +157,13 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         "agreed at end",
                         trial -> trial.hasAgreed() && trial.objection().isEmpty() ? 1 : 0)
                 .numbers("seconds", "seconds", trial -> trial.secondsToAgree().map(seconds -> Value.of(seconds, 3)))
-                .numbers("messages", "messages", trial -> trial.count().map(ElectionCount::messages));
+                .numbers(
+                        "messages",
+                        "messages",
+                        trial -> trial.count()
+                                .filter(count ->
+                                        hasTotals && count.doubtfulAnswers().isEmpty())
+                                .map(ElectionCount::messages));
         types().forEach(type -> table.numbers(
                 "messages." + type,
                 type,
@@ -167,7 +181,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                 Multimaps.index(rows, row -> row.setup().loss()).asMap().values();
         for (Collection<CostRow> sameLoss : byLoss) {
             List<CostRow> finished =
-                    sameLoss.stream().filter(row -> !row.finished().isEmpty()).toList();
+                    sameLoss.stream().filter(row -> total(row).isPresent()).toList();
             if (!finished.isEmpty()) {
                 chart.with(measured(finished));
             }
@@ -183,7 +197,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     private Series measured(List<CostRow> finished) {
         List<Summary> messages =
-                finished.stream().flatMap(row -> row.messages().stream()).toList();
+                finished.stream().flatMap(row -> total(row).stream()).toList();
         return Series.estimates(
                 finished.get(0).setup().lossText().map(loss -> loss + " loss").orElse(name),
                 values(finished, CostRow::size),

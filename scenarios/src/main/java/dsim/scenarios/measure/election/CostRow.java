@@ -50,8 +50,16 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
                 .toList();
     }
 
+    /** The types that answer an ELECTION, if dsim cannot tell whether they count. */
+    List<String> doubtfulAnswers() {
+        return finished().stream()
+                .flatMap(count -> count.doubtfulAnswers().stream())
+                .distinct()
+                .toList();
+    }
+
     Optional<Summary> messages() {
-        return summary(ElectionCount::messages);
+        return doubtfulAnswers().isEmpty() ? summary(ElectionCount::messages) : Optional.empty();
     }
 
     Optional<Double> median(ToDoubleFunction<ElectionCount> number) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.SharedAggregates;
 import dsim.algorithms.election.history.ElectionVerbs;
+import dsim.algorithms.election.history.UncountedMessages;
 import dsim.check.Metric;
 import dsim.trace.MessageTypes;
 import dsim.trace.Routine;
@@ -46,17 +47,22 @@ enum CountingRule {
                         new Aggregate<>(electors.metric().orElseThrow().metric())));
             case VOTES -> send -> MessageTypes.nameOf(send.subject()).contains("Vote");
             case NAMES -> new ElectionVerbs()::counts;
-            case ALL_BUT_ROUTINE -> send -> !isRoutine(send);
+            case ALL_BUT_ROUTINE -> send -> !isRoutine(send.subject());
         };
     }
 
     /** Whether an uncounted message may still belong to the election, because only its name has excluded it. */
     boolean excludesByName(TraceEvent send) {
-        return this == NAMES && !isRoutine(send);
+        return this == NAMES && !isRoutine(send.subject());
     }
 
-    private static boolean isRoutine(TraceEvent send) {
-        return MessageTypes.contentOf(send.subject()) instanceof Routine;
+    /** Creates the listener of one run that finds answers with unusual names. */
+    UncountedMessages uncounted() {
+        return this == NAMES ? new UncountedMessages(message -> !isRoutine(message)) : new UncountedMessages();
+    }
+
+    private static boolean isRoutine(Object message) {
+        return MessageTypes.contentOf(message) instanceof Routine;
     }
 
     private static final class RaisesMetric implements Predicate<TraceEvent> {

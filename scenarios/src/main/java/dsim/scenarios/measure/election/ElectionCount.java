@@ -1,5 +1,6 @@
 package dsim.scenarios.measure.election;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param counted the messages of the election, by type
  * @param others the other messages of the same period, by type
  * @param excludedByName the other messages that only their names exclude, up to the last counted message
+ * @param doubtfulAnswers the other types that answer an ELECTION, if dsim cannot tell whether they count
  * @param starter the node that has started the election, if there was only one
  * @param secondsToAgree the time until the first agreement, since the leader's crash, or else since the first election
  *     message or the start of the last node, whichever came later; empty if the nodes never agreed
@@ -25,6 +27,7 @@ record ElectionCount(
         ImmutableMultiset<String> counted,
         ImmutableMultiset<String> others,
         ImmutableMultiset<String> excludedByName,
+        ImmutableList<String> doubtfulAnswers,
         Optional<String> starter,
         Optional<Double> secondsToAgree,
         Optional<String> objection,
@@ -51,6 +54,7 @@ record ElectionCount(
                 counted,
                 others,
                 excludedByName,
+                doubtfulAnswers,
                 starter,
                 secondsToAgree,
                 objection,

@@ -5,9 +5,11 @@ import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
 import com.google.common.math.LongMath;
 import dsim.actor.Address;
 import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.history.UncountedMessages;
 import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.check.Condition;
 import dsim.check.RoleTracker;
@@ -23,6 +25,7 @@ import dsim.trace.TraceEvent.Kind;
 import dsim.trace.TraceSink;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -57,6 +60,7 @@ final class ElectionCounter {
     private final Condition agreed;
     private final CountingRule rule;
     private final Predicate<TraceEvent> isOfElection;
+    private final UncountedMessages uncounted;
 
     private final Optional<Duration> writtenEnd;
     private final long patienceNanos;
@@ -68,6 +72,9 @@ final class ElectionCounter {
     private final Multiset<String> counted = LinkedHashMultiset.create();
     private final Multiset<String> others = LinkedHashMultiset.create();
     private final Multiset<String> excludedByName = LinkedHashMultiset.create();
+
+    /** The other messages that reply to an ELECTION. They count if their type turns out to be its answer. */
+    private final Multiset<String> replies = LinkedHashMultiset.create();
 
     /** These messages join {@link #excludedByName} only if another counted message follows. */
     private final Multiset<String> excludedSinceLastCounted = LinkedHashMultiset.create();
@@ -127,6 +134,7 @@ final class ElectionCounter {
         this.agreed =
                 electors.agreement().map(check -> condition(check, scenario)).orElseGet(this::oneLeader);
         this.rule = CountingRule.of(electors);
+        this.uncounted = rule.uncounted();
         this.isOfElection = rule.filter(electors, shared);
     }
 
@@ -226,6 +234,7 @@ final class ElectionCounter {
             begin();
             counted.clear();
             others.clear();
+            replies.clear();
             excludedByName.clear();
             excludedSinceLastCounted.clear();
             traffic.forgetRoutes();
@@ -243,6 +252,7 @@ final class ElectionCounter {
     }
 
     private void afterEvent(TraceEvent event) {
+        uncounted.on(event);
         if (event.kind() == Kind.SEND) {
             boolean counts = isOfElection.test(event);
             if (counts) {
@@ -251,6 +261,9 @@ final class ElectionCounter {
             if (!copies.isFurtherCopy(event)) {
                 String type = MessageTypes.nameOf(event.subject());
                 (counts ? counted : others).add(type);
+                if (uncounted.isUnknownReply()) {
+                    replies.add(type);
+                }
                 if (!counts && rule.excludesByName(event) && nodes.contains(event.node())) {
                     excludedSinceLastCounted.add(type);
                 }
@@ -373,17 +386,21 @@ final class ElectionCounter {
     }
 
     private ElectionCount count(Completion ending) {
+        List<String> answerTypes = uncounted.countedAnswers();
+        Multiset<String> answers = Multisets.filter(replies, answerTypes::contains);
+        boolean isOnRing = traffic.formsRing(live);
         return new ElectionCount(
                 leadersAtCrash,
                 participants,
-                ImmutableMultiset.copyOf(counted),
-                ImmutableMultiset.copyOf(others),
-                ImmutableMultiset.copyOf(excludedByName),
+                ImmutableMultiset.copyOf(Multisets.sum(counted, answers)),
+                ImmutableMultiset.copyOf(Multisets.difference(others, answers)),
+                ImmutableMultiset.copyOf(Multisets.difference(excludedByName, answers)),
+                ImmutableList.copyOf(isOnRing ? List.of() : uncounted.doubtfulAnswers()),
                 traffic.onlyStarter(),
                 secondsToAgree,
                 isAgreed() ? Optional.empty() : Optional.of(objection()),
                 ending,
                 hasSeveralElections && crashedLeaders.isEmpty(),
-                traffic.formsRing(live));
+                isOnRing);
     }
 }

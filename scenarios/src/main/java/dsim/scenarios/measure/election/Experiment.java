@@ -39,7 +39,7 @@ record Experiment(
             throw new UsageException(
                     "random faults would give each seed another experiment. Remove them with --set chaos=");
         }
-        UncountedMessages uncounted = new UncountedMessages();
+        UncountedMessages uncounted = CountingRule.of(electors).uncounted();
         CountedRun counted = CountedRun.of(scenario, /* awaitsCrash= */ true, simulator, uncounted);
         RunResult run = counted.asWritten();
         if (run.roles().stream()

@@ -2,6 +2,7 @@ package dsim.scenarios.measure.election;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ class CostRowTest {
                 ImmutableMultiset.of(),
                 ImmutableMultiset.of(),
                 ImmutableMultiset.of(),
+                ImmutableList.of(),
                 Optional.empty(),
                 secondsToAgree,
                 objection,
