@@ -1,7 +1,6 @@
 package dsim.scenarios.request;
 
 import com.google.common.collect.Comparators;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.fault.FaultSchedule;
 import dsim.fault.plan.Targets;
@@ -87,42 +86,16 @@ public final class FaultPlan {
                 .toList();
         return added.stream()
                 .filter(i -> !all.get(i).isAdded())
-                .filter(i -> scenario.get().hasStorm() || interruptsOutage(all.get(i), own))
+                .filter(i -> scenario.get().hasStorm() || mayReplaceCrash(all.get(i), own))
                 .toList();
     }
 
-    /**
-     * Whether a crash that ends by itself may come between a planned crash and a fault that refers to the planned
-     * crash.
-     */
-    private static boolean interruptsOutage(FaultSchedule.Entry added, List<FaultSchedule.Entry> plan) {
-        boolean followsCrash = plan.stream()
-                .filter(Targets::setsLastCrashed)
-                .anyMatch(crash -> crash.at().compareTo(added.at()) <= 0);
+    /** Whether an added crash may take the place of a planned crash as the plan's {@code last-crashed}. */
+    private static boolean mayReplaceCrash(FaultSchedule.Entry added, List<FaultSchedule.Entry> plan) {
         boolean precedesUse = plan.stream()
                 .filter(fault -> Targets.usesLastCrashed(fault.fault()))
                 .anyMatch(use -> use.when().isPresent() || use.at().compareTo(added.at()) > 0);
-        return Targets.setsLastCrashed(added) && added.lasting().isPresent() && followsCrash && precedesUse;
-    }
-
-    /**
-     * Says that an added crash has become the target of a planned fault, because it is the last crash before that
-     * fault.
-     */
-    static Optional<String> redirected(Scenario scenario, int ownFaults) {
-        List<FaultSchedule.Entry> all = scenario.faults().entries();
-        Optional<FaultSchedule.Entry> addedCrash = Optional.empty();
-        for (FaultSchedule.Entry entry :
-                ImmutableList.sortedCopyOf(Comparator.comparing(FaultSchedule.Entry::at), all)) {
-            if (Targets.setsLastCrashed(entry)) {
-                addedCrash = Optional.of(entry).filter(crash -> all.indexOf(crash) >= ownFaults);
-            } else if (addedCrash.isPresent() && Targets.usesLastCrashed(entry.fault())) {
-                return Optional.of("the scenario's own fault '" + entry.text() + "' at " + text(entry.at())
-                        + " now refers to your '" + addedCrash.get().text()
-                        + "'. To run only your faults, add --set 'faults=[]'");
-            }
-        }
-        return Optional.empty();
+        return Targets.setsLastCrashed(added) && plan.stream().anyMatch(Targets::setsLastCrashed) && precedesUse;
     }
 
     /** Says that a fault comes after all reads and writes of the workload. */

@@ -106,11 +106,6 @@ public final class RequestReader {
                         FaultPlan.afterLastRequest(scenario, fault).ifPresent(this::warn);
                     }));
         }
-        if (request.addsFaults()) {
-            int own = scenario.faults().entries().size()
-                    - RunLength.faults(request.edits()).size();
-            FaultPlan.redirected(scenario, own).ifPresent(this::warn);
-        }
     }
 
     /** A node that has not started cannot crash, so the refusal offers the first moment at which it can. */

@@ -190,7 +190,6 @@ class ShortOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     --set faults=[{at: 1s, crash: p1}] | --set faults[2]={at: 1s, crash: p1} | {at: 5s, crash: leader}
-                    --crash p1@10s | --crash p1@30s | last-crashed
                     --crash p1@40s --until 35s | --crash p1@40s --until 41s | p1@40s
                     """)
     void warnsIfThePlanIsNotWhatItSeems(String surprising, String plain, String subject) {

@@ -47,15 +47,23 @@ class WhatIfExamplesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"p3@5s+10s, p7", "p3@20s+10s, p7", "p3@2s+1s, p7", "p3@5s, p3"})
-    void onlyACrashWithoutADurationTakesThePlannedRestart(String crash, String restarted) {
+    @ValueSource(strings = {"p3@5s+10s", "p3@20s+10s", "p3@2s+1s", "p3@2s", "p3@5s", "p2@20s"})
+    void anAddedCrashDoesNotTakeThePlannedRestart(String crash) {
         JsonNode run = dsim().json("run bully-leader-crash --crash " + crash);
 
-        JsonNode named =
-                dsim().json("run bully-leader-crash --set faults[1].restart=" + restarted + " --crash " + crash);
+        JsonNode named = dsim().json("run bully-leader-crash --set faults[1].restart=p7 --crash " + crash);
         assertEquals("pass", run.get("verdict").asString());
         assertEquals(named.get("metrics"), run.get("metrics"));
-        assertEquals(restarted.equals("p3"), run.path("warnings").toString().contains("last-crashed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --set chaos.kinds=[pause]"})
+    void aPlanWithoutACrashRestartsTheAddedCrash(String storm) {
+        String command = "run bully-leader-crash --set faults[0]= --set expect=[] --crash p2@20s" + storm;
+
+        JsonNode run = dsim().json(command);
+
+        assertEquals(dsim().json(command + " --set faults[0].restart=p2").get("metrics"), run.get("metrics"));
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ public final class Targets {
     private final StreamKey random;
     private final Function<String, List<Address>> holders;
     private List<Address> lastCrashed = ImmutableList.of();
+    private boolean hasCrashOfPlan;
 
     /** Creates the targets of a run, given its seed and a function that returns the present holders of a role. */
     public Targets(Seed seed, Function<String, List<Address>> holders) {
@@ -26,12 +27,22 @@ public final class Targets {
         this.holders = holders;
     }
 
-    /** Notes the nodes that a fault has taken down. {@link Target.LastCrashed} means the last planned crash. */
+    /**
+     * Notes the nodes that a fault has taken down. {@link Target.LastCrashed} means the last planned crash. It means an
+     * {@linkplain FaultSchedule.Entry#isAdded added} crash only as long as the plan itself has had no crash.
+     */
     public void onCrash(FaultSchedule.Entry fault, List<Address> nodes) {
-        lastCrashed = !nodes.isEmpty() && setsLastCrashed(fault) ? nodes : lastCrashed;
+        if (!setsLastCrashed(fault) || (fault.isAdded() && hasCrashOfPlan)) {
+            return;
+        }
+        boolean isFirstOfPlan = !fault.isAdded() && !hasCrashOfPlan;
+        hasCrashOfPlan |= isFirstOfPlan;
+        if (isFirstOfPlan || !nodes.isEmpty()) {
+            lastCrashed = nodes;
+        }
     }
 
-    /** Whether {@link Target.LastCrashed} refers to the nodes of a fault once the fault has begun. */
+    /** Whether {@link Target.LastCrashed} may refer to the nodes of a fault once the fault has begun. */
     public static boolean setsLastCrashed(FaultSchedule.Entry fault) {
         boolean isAddedOutage = fault.isAdded() && fault.lasting().isPresent();
         return fault.fault().kind().takesDown() && !fault.isRandom() && !isAddedOutage;

@@ -86,7 +86,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
     private static final Parameter<Optional<Boolean>> ADDED = Parameter.of(
             "added",
             ValueTypes.maybe(ValueTypes.BOOLEAN),
-            "whether the fault leaves the earlier faults of a storm unchanged, and with 'for' also 'last-crashed'; --crash and --partition write this key");
+            "whether the fault leaves the earlier faults of a storm and the plan's 'last-crashed' unchanged; --crash and --partition write this key");
     private static final Parameter<Optional<Duration>> WAIT_FOR_SEND = Parameter.of(
             "wait-for-send",
             ValueTypes.maybe(ValueTypes.DURATION),

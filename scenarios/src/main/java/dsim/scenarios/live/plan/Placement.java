@@ -57,10 +57,14 @@ public record Placement(
     private static ImmutableList<FaultSchedule.Entry> faultsOf(Scenario scenario, Predicate<Address> isWanted) {
         ImmutableList.Builder<FaultSchedule.Entry> kept = ImmutableList.builder();
         List<Address> lastCrashed = List.of();
+        boolean hasCrashOfPlan = false;
         for (FaultSchedule.Entry entry : ImmutableList.sortedCopyOf(
                 Comparator.comparing(FaultSchedule.Entry::at), scenario.faults().entries())) {
             List<Address> nodes = namedNodes(entry, lastCrashed);
-            if (entry.fault().kind().effect() == FaultKind.Effect.STOPS_NODES && Targets.setsLastCrashed(entry)) {
+            if (entry.fault().kind().effect() == FaultKind.Effect.STOPS_NODES
+                    && Targets.setsLastCrashed(entry)
+                    && !(entry.isAdded() && hasCrashOfPlan)) {
+                hasCrashOfPlan |= !entry.isAdded();
                 lastCrashed = nodes;
             }
             if (nodes.stream().anyMatch(isWanted)) {
