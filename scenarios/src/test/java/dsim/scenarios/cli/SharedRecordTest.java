@@ -136,7 +136,8 @@ class SharedRecordTest {
 
     @Test
     void narratesARecordingAsTheLiveCommandHas() {
-        List<String> live = events(dsim("live run bully-leader-crash --for 300ms --record live.rec --brief"));
+        List<String> live =
+                events(dsim("live run bully-leader-crash --as-planned=false --for 300ms --record live.rec --brief"));
 
         assertFalse(live.isEmpty());
         assertEquals(live, events(dsim("replay live.rec --brief --narrate")));

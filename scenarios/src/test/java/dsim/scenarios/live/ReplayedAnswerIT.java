@@ -144,7 +144,7 @@ class ReplayedAnswerIT {
     @Test
     void forAnIsolatedMember() {
         try (Running gcd = start("serve gcd --port 0", "gcd.rec")) {
-            String member = "live bully 127.0.0.1:" + gcd.port() + " --identity ";
+            String member = "live bully 127.0.0.1:" + gcd.port() + " --order largest --identity ";
             try (Running gone = start(member + "300,5000000", "gone.rec")) {
                 gone.records(directory.resolve("gone.rec"), "BecameLeader");
             }
@@ -163,7 +163,8 @@ class ReplayedAnswerIT {
     @Test
     void forAChangedScenario() {
         JsonNode report = assertSameInReplay(
-                run("live run bully-leader-crash --set nodes.p.count=3 --seed 5 --for 200ms --json --record run.rec"),
+                run(
+                        "live run bully-leader-crash --as-planned=false --set nodes.p.count=3 --seed 5 --for 200ms --json --record run.rec"),
                 "run.rec");
 
         assertEquals("5", report.at("/overrides/seed").asString());
@@ -215,7 +216,9 @@ class ReplayedAnswerIT {
     @ParameterizedTest
     @CsvSource({"1KiB, true", "2KiB, true", "1MiB, false"})
     void andTheShortAnswerSaysIfTheRecordingIsIncomplete(String limit, boolean isIncomplete) {
-        Shell.Said said = run("live run bully-leader-crash --for 1ms --brief --record run.rec --record-limit " + limit);
+        Shell.Said said =
+                run("live run bully-leader-crash --as-planned=false --for 1ms --brief --record run.rec --record-limit "
+                        + limit);
 
         assertEquals(isIncomplete, said.out().contains("--record-limit"), said.out());
     }

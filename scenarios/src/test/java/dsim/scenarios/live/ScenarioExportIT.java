@@ -65,7 +65,7 @@ class ScenarioExportIT {
     void modelsAGroupWhoseLeaderIsKilled() throws IOException {
         try (Running gcd = start("serve gcd --port 0")) {
             String member = "live bully 127.0.0.1:" + gcd.port()
-                    + " --answer-within 10s --coordinator-within 20s --probe-after 100ms --identity ";
+                    + " --answer-within 10s --coordinator-within 20s --probe-after 100ms --order largest --identity ";
             try (Program leader = Program.dsim(directory, (member + "300,3000000").split(" ", -1))) {
                 leader.prints("new coordinator");
                 try (Running recorded = start(member + "20,1234567 --record group.rec")) {
@@ -106,7 +106,7 @@ class ScenarioExportIT {
 
     @Test
     void leavesOutChecksThatWaitForAFault() {
-        JsonNode live = json("live run bully-leader-crash --for 10ms --record run.rec");
+        JsonNode live = json("live run bully-leader-crash --as-planned=false --for 10ms --record run.rec");
 
         assertTrue(live.get("unchecked").asString().contains("after: crash"), live.toString());
         dsim("export run.rec --format scenario --out model.yaml").assertSays(0);

@@ -183,7 +183,7 @@ class WithNetworkIT {
         assertEquals(isEarly, live.get("answer").toString().contains("for longer"));
     }
 
-    /** Without {@code --as-planned}, the host does not watch for quiescence. So it cannot know that the nodes had more to do. */
+    /** Without a plan, the host does not watch for quiescence. So it cannot know that the nodes had more to do. */
     @Test
     void doesNotBlameTheEndOfARunThatWasNotWatchedForQuiescence() throws IOException {
         JsonNode live = live("""

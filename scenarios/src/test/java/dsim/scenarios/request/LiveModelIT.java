@@ -27,11 +27,11 @@ class LiveModelIT {
     /** Each live run lasts for the given time. A busy machine may change its verdict, but never the law. */
     @ParameterizedTest
     @CsvSource({
-        "uppercase, --as-planned --for 1s", "gcd, --for 1s", "bully, --for 7s", "arbitrage, --for 3s",
-                "chord, --nodes 2 --for 4s",
-        "bitcoin, --as-planned", "gossip, --nodes 2 --for 3s", "cristian, --as-planned --for 3s", "cristian, --for 2s",
-                "berkeley, --as-planned --for 4s",
-        "ring, --as-planned", "ring, --for 1s", "torrent, --as-planned --for 1s",
+        "uppercase, --as-planned --for 1s", "gcd, --as-planned=false --for 1s", "bully, --as-planned=false --for 7s",
+                "arbitrage, --as-planned=false --for 3s", "chord, --as-planned=false --nodes 2 --for 4s",
+        "bitcoin, --as-planned", "gossip, --as-planned=false --nodes 2 --for 3s", "cristian, --as-planned --for 3s",
+                "cristian, --as-planned=false --for 2s", "berkeley, --as-planned --for 4s",
+        "ring, --as-planned", "ring, --as-planned=false --for 1s", "torrent, --as-planned --for 1s",
     })
     void holdsFor(String lab, String options) {
         String live = dsim().json("live run " + lab + " " + options + " --record live.rec")

@@ -70,7 +70,7 @@ class OrdinaryRunsIT {
             value = {"{at: 1s, do: get, node: n, key: a} | 0", "'' | 5"})
     void excusesALiveCheckOnlyIfItsWorkloadWasIgnored(String workload, int exitCode) throws IOException {
         dsim(
-                        "live run --for 900ms",
+                        "live run --as-planned=false --for 900ms",
                         "nodes: {n: {run: raft, params: {election-timeout: 1ms..2ms}}}, workload: [" + workload
                                 + "], expect: [{linearizable: map}]")
                 .assertSays(exitCode, "'linearizable map' was not tested");
@@ -79,7 +79,7 @@ class OrdinaryRunsIT {
     @Test
     void doesNotExcuseALiveRunThatEndsBeforeItsNodesStart() throws IOException {
         dsim(
-                        "live run --for 50ms",
+                        "live run --as-planned=false --for 50ms",
                         "nodes: {n: {run: raft, count: 2, start: {at: 25s}}},"
                                 + " workload: [{at: 29s, do: get, node: n1, key: a}], expect: [{linearizable: map}]")
                 .assertSays(5);
@@ -103,7 +103,7 @@ class OrdinaryRunsIT {
     @Test
     void keepsTheAdviceOfAnExcusedLiveCheck() throws IOException {
         dsim(
-                        "live run --for 50ms --brief",
+                        "live run --as-planned=false --for 50ms --brief",
                         "nodes: {p: {run: bully}}, faults: [{at: 1s, pause: p}], expect: [{finally: leader-agreed}]")
                 .assertSays(0, "'dsim run'", "Add a node");
     }

@@ -68,7 +68,7 @@ final class ChildJvm {
         }
         run(ImmutableList.<String>builder()
                 .addAll(commandWith("-XX:DumpLoadedClassList=classes.txt"))
-                .add("live", "run", "bully-leader-crash", "--for", "1ms")
+                .add("live", "run", "bully-leader-crash", "--as-planned=false", "--for", "1ms")
                 .build());
         run(List.of(
                 JAVA,

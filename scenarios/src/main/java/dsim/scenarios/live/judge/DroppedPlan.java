@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 final class DroppedPlan {
 
     private static final String ADVICE =
-            "This live run has left out the workload and the faults, so add --as-planned, or test it with 'dsim run'";
+            "This live run has left out the workload and the faults, so run it without --as-planned=false, or test it with 'dsim run'";
 
     private final RunResult live;
 

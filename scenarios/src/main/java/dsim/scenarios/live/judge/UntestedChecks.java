@@ -1,8 +1,11 @@
 package dsim.scenarios.live.judge;
 
 import com.google.common.collect.ImmutableList;
+import dsim.check.Judged;
 import dsim.check.Verdict;
 import dsim.document.Status;
+import dsim.fault.FaultSchedule;
+import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.text.RunText;
 import java.time.Duration;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Excuses the vacuous checks of a live run that the user can do nothing about. Reports still list them as not tested.
@@ -67,6 +71,28 @@ public final class UntestedChecks {
                 result,
                 check -> result.mayChangeLater(result.verdicts().get(check)),
                 verdict -> withoutFailure(verdict).advising(""));
+    }
+
+    /**
+     * The result of a run that could not carry out some planned faults, which is vacuous at best. A violation stands,
+     * but a check that waits for something may have needed these faults.
+     */
+    static RunResult lackingFaults(RunResult result, List<FaultSchedule.Entry> faults) {
+        ImmutableList<ExpectationSpec> claims = result.scenario().claims();
+        RunResult excused = excuse(
+                result,
+                check -> check < claims.size() && !claims.get(check).isOfSafety(),
+                verdict -> withoutFailure(verdict).advising(""));
+        String names = faults.stream().map(FaultSchedule.Entry::text).distinct().collect(Collectors.joining(", "));
+        List<Verdict> verdicts = new ArrayList<>(excused.verdicts());
+        verdicts.add(Verdict.of(
+                        "faults-injected",
+                        true,
+                        new Judged(0, "fault"),
+                        result.virtualNanos(),
+                        "a live run cannot carry out " + names)
+                .advising("Simulate the scenario with 'dsim run', or leave out its plan with --as-planned=false"));
+        return excused.withVerdicts(excused.outcome() == Status.FAIL ? Status.FAIL : Status.VACUOUS, verdicts);
     }
 
     /** Turns a failed verdict into a vacuous verdict. */

@@ -13,6 +13,7 @@ import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,15 +32,9 @@ public final class UnsupportedFaults {
         ImmutableList.Builder<Diagnostic> problems = ImmutableList.builder();
         ImmutableList<FaultSchedule.Entry> faults = reading.orThrow().faults().entries();
         for (int i = 0; i < faults.size(); i++) {
-            Optional<String> obstacle = obstacle(faults.get(i).fault().kind(), reading.orThrow());
+            Optional<String> obstacle = obstacle(faults.get(i), reading.orThrow());
             if (obstacle.isPresent()) {
-                problems.add(at(placeOfFault(reading, i), obstacle.get() + ". Remove this fault"));
-            } else if (faults.get(i).when().isPresent()) {
-                problems.add(
-                        at(placeOfFault(reading, i), "injects faults only at fixed times. Replace 'when' by 'at'"));
-            } else if (!faults.get(i).waitForSend().isZero()) {
-                problems.add(
-                        at(placeOfFault(reading, i), "injects faults only at fixed times. Remove 'wait-for-send'"));
+                problems.add(at(placeOfFault(reading, i), obstacle.get()));
             }
         }
         List<Chaos.Kind> kinds = reading.orThrow().chaos().stream()
@@ -58,6 +53,33 @@ public final class UnsupportedFaults {
                             + ". List other kinds, as in 'kinds: [crash, pause]'"));
         }
         return problems.build();
+    }
+
+    /** The planned or drawn faults of a scenario that a live run cannot inject. */
+    public static ImmutableList<FaultSchedule.Entry> of(Scenario scenario) {
+        return scenario.faults().entries().stream()
+                .filter(entry -> obstacle(entry, scenario).isPresent())
+                .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The scenario without these faults. */
+    public static Scenario removedFrom(Scenario scenario) {
+        List<FaultSchedule.Entry> faults = new ArrayList<>(scenario.faults().entries());
+        return faults.removeAll(of(scenario))
+                ? scenario.withFaults(new FaultSchedule(ImmutableList.copyOf(faults)))
+                : scenario;
+    }
+
+    private static Optional<String> obstacle(FaultSchedule.Entry entry, Scenario scenario) {
+        Optional<String> ofKind = obstacle(entry.fault().kind(), scenario);
+        if (ofKind.isPresent()) {
+            return Optional.of(ofKind.get() + ". Remove this fault");
+        } else if (entry.when().isPresent()) {
+            return Optional.of("injects faults only at fixed times. Replace 'when' by 'at'");
+        } else if (!entry.waitForSend().isZero()) {
+            return Optional.of("injects faults only at fixed times. Remove 'wait-for-send'");
+        }
+        return Optional.empty();
     }
 
     private static Optional<String> obstacle(FaultKind kind, Scenario scenario) {
