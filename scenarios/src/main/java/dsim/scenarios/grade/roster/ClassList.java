@@ -41,21 +41,19 @@ import java.util.stream.IntStream;
  *
  * <p>dsim takes a row as the header if one of its cells is "folder", "student" or the name of a scenario's setting,
  * such as {@code nodes.p.python}. Upper and lower case do not matter. A student may have several rows. If their cells
- * conflict, dsim prints a warning and uses the later cell.
+ * conflict, the list is refused.
  *
  * @param students the names of the folders, in the order of the rows
  * @param values the overrides of each student
  * @param cells the other cells of each student, by the name of their column, or else by its number
- * @param warnings a sentence for each cell that replaces a different cell of the same student
  */
 public record ClassList(
         ImmutableSet<String> students,
         ImmutableListMultimap<String, String> values,
-        ImmutableTable<String, String, String> cells,
-        ImmutableList<String> warnings) {
+        ImmutableTable<String, String, String> cells) {
 
     public static final ClassList NONE =
-            new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of(), ImmutableList.of());
+            new ClassList(ImmutableSet.of(), ImmutableListMultimap.of(), ImmutableTable.of());
 
     private static final int MEBIBYTES = 16;
     private static final Pattern FOLDER = Pattern.compile("(?i)folder|student");
@@ -73,13 +71,11 @@ public record ClassList(
     /**
      * Reads a file.
      *
-     * @throws UsageException if a cell after a value is none, since it may be the rest of that
+     * @throws UsageException if a cell after a value is none, since it may be the rest of that, or if cells conflict
      */
     public static ClassList read(Workspace workspace, String file) {
         try {
-            ClassList list = parse(new InputFile(workspace, file, MEBIBYTES, "expected a class list").text());
-            list.warnings.forEach(warning -> workspace.report("'" + file + "', " + warning));
-            return list;
+            return parse(new InputFile(workspace, file, MEBIBYTES, "expected a class list").text());
         } catch (TableException e) {
             throw new UsageException("'" + file + "', " + e.getMessage());
         }
@@ -101,11 +97,13 @@ public record ClassList(
         } catch (CsvParseException e) {
             throw new TableException(rows.line + 1, "a cell that begins with a quote has to end with one");
         }
+        if (!rows.conflicts.isEmpty()) {
+            throw rows.conflicts.get(0);
+        }
         return new ClassList(
                 ImmutableSet.copyOf(rows.students),
                 ImmutableListMultimap.copyOf(rows.values),
-                ImmutableTable.copyOf(rows.cells),
-                ImmutableList.copyOf(rows.warnings));
+                ImmutableTable.copyOf(rows.cells));
     }
 
     /** The rows that have been read. */
@@ -115,7 +113,7 @@ public record ClassList(
         private final Table<String, String, String> cells = TreeBasedTable.create();
         private final Set<String> students = new LinkedHashSet<>();
         private final Table<String, String, String> latest = TreeBasedTable.create();
-        private final List<String> warnings = new ArrayList<>();
+        private final List<TableException> conflicts = new ArrayList<>();
         private List<String> header = List.of();
         private int line;
 
@@ -129,7 +127,7 @@ public record ClassList(
                 students.clear(); // the rows above were a title
                 cells.clear();
                 latest.clear();
-                warnings.clear();
+                conflicts.clear();
                 header = row;
                 return;
             }
@@ -173,7 +171,7 @@ public record ClassList(
                 } else {
                     String name =
                             column.isEmpty() ? String.valueOf(i + 1) : Iterables.find(header, column::equalsIgnoreCase);
-                    warnOfConflict(student, "the column " + name, cell);
+                    noteConflict(student, "the column " + name, cell);
                     cells.put(student, name, cell);
                 }
             }
@@ -181,15 +179,17 @@ public record ClassList(
 
         private void addValue(String student, String assignment) {
             int equals = assignment.indexOf('=');
-            warnOfConflict(student, assignment.substring(0, equals), assignment.substring(equals + 1));
+            noteConflict(student, assignment.substring(0, equals), assignment.substring(equals + 1));
             values.put(student, assignment);
         }
 
-        private void warnOfConflict(String student, String name, String cell) {
+        private void noteConflict(String student, String name, String cell) {
             String earlier = latest.put(student, name, cell);
             if (earlier != null && !earlier.equals(cell) && !student.isEmpty()) {
-                warnings.add("line " + line + ": " + student + " has both " + Cells.shown(earlier) + " and "
-                        + Cells.shown(cell) + " for " + name + ". The later one is used");
+                conflicts.add(new TableException(
+                        line,
+                        student + " has both " + Cells.shown(earlier) + " and " + Cells.shown(cell) + " for " + name
+                                + ". Keep one of them"));
             }
         }
 
@@ -239,7 +239,7 @@ public record ClassList(
                                 ? found.group()
                                 : Iterables.find(
                                         groups, group -> Ascii.equalsIgnoreCase(group, found.group()), found.group())));
-        return new ClassList(students, ImmutableListMultimap.copyOf(spelled), cells, warnings);
+        return new ClassList(students, ImmutableListMultimap.copyOf(spelled), cells);
     }
 
     public boolean has(String student) {

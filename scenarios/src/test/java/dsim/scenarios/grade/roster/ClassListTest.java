@@ -79,12 +79,14 @@ class ClassListTest {
     }
 
     @Test
-    void warnsOnlyIfTheRowsOfAStudentConflict() {
+    void refusesRowsOfAStudentOnlyIfTheyConflict() {
         String first = "folder,height,stop.at\nkim,170,1s\n";
-        ClassList conflicting = ClassList.parse(first + "kim,171,2s");
 
-        assertEquals(2, conflicting.warnings().size());
-        assertEquals(ImmutableMap.of("height", "171"), conflicting.cellsOf("kim"));
-        assertEquals(List.of(), ClassList.parse(first + "kim,170,\nlee,171,2s").warnings());
+        assertThrows(TableException.class, () -> ClassList.parse(first + "kim,171,"));
+        assertThrows(TableException.class, () -> ClassList.parse(first + "kim,,2s"));
+        assertThrows(TableException.class, () -> ClassList.parse("folder,height,Height\nkim,170,171"));
+        assertEquals(
+                ImmutableMap.of("height", "170"),
+                ClassList.parse(first + "kim,170,\nlee,171,2s").cellsOf("kim"));
     }
 }
