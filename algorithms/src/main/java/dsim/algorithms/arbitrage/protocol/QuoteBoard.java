@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntToDoubleFunction;
@@ -224,7 +225,7 @@ public final class QuoteBoard {
     public ImmutableList<Update> update() {
         List<Update> updates = new ArrayList<>();
         for (Tracked each : requoted()) {
-            review(each).ifPresent(updates::add);
+            updates.add(review(each));
         }
         if (!isSearched) {
             isSearched = true; // until a cycle is tracked
@@ -343,37 +344,46 @@ public final class QuoteBoard {
         return search.hasGivenUp();
     }
 
-    /** The tracked cycles for which a quote may have come or gone since the last update. */
+    /** The tracked cycles for which a quote has changed since the last update. */
     private List<Tracked> requoted() {
         long bits = rates.takeRequoted();
         List<Tracked> requoted = new ArrayList<>();
         for (Tracked known : tracked.values()) {
-            if ((known.bits & bits) != 0) {
+            if ((known.bits & bits) != 0 && !isUpToDate(known)) {
                 requoted.add(known);
             }
         }
         return requoted;
     }
 
-    /** Gives a cycle its current quotes, or ends it. The result is empty if its quotes are the same. */
-    private Optional<Update> review(Tracked known) {
+    /** Whether all quotes of a cycle are still in effect. */
+    private boolean isUpToDate(Tracked known) {
+        for (int i = 0; i < known.steps.length; i++) {
+            int step = known.steps[i];
+            Quote last = known.gain.cycle().steps().get(i).quote();
+            if (rates.cost(step) == Rates.IMPOSSIBLE || !Objects.equals(rates.quote(step), last)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Gives a cycle its current quotes, or ends it. */
+    private Update review(Tracked known) {
         ImmutableList.Builder<Step> steps = ImmutableList.builderWithExpectedSize(known.steps.length);
         for (int step : known.steps) {
             if (rates.cost(step) == Rates.IMPOSSIBLE) {
-                return Optional.of(end(known, Change.EXPIRED));
+                return end(known, Change.EXPIRED);
             }
             steps.add(rates.offer(step));
         }
         Cycle cycle = new Cycle(steps.build());
-        if (cycle.equals(known.gain.cycle())) {
-            return Optional.empty();
-        }
         Gain gain = known.gain.requoted(cycle);
         if (gain.logFactor() <= rules.toleranceOf(cycle)) {
-            return Optional.of(end(known, Change.UNPROFITABLE));
+            return end(known, Change.UNPROFITABLE);
         }
         known.gain = gain;
-        return Optional.of(new Update(Change.REPRICED, cycle));
+        return new Update(Change.REPRICED, cycle);
     }
 
     private Update end(Tracked known, Change change) {

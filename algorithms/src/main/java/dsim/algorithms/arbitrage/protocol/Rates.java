@@ -33,6 +33,10 @@ final class Rates {
 
     private static final int BITS = 10;
     private static final int MASK = MOST - 1;
+
+    /** 2^32 divided by the golden ratio. Multiplying by it spreads similar numbers over the highest bits. */
+    private static final int SPREAD = 0x9e3779b9;
+
     private static final int NOBODY = -1;
     private static final int SLOTS_AT_FIRST = 4;
     private static final long NEVER = Long.MIN_VALUE;
@@ -252,7 +256,8 @@ final class Rates {
 
     /** One of 64 bits, which is the same for both directions of a pair. Several pairs may share a bit. */
     static long bit(int step) {
-        return 1L << (from(step) * to(step) + 7 * (from(step) + to(step)));
+        int pair = Math.min(step, back(step));
+        return 1L << ((pair * SPREAD) >>> (Integer.SIZE - 6));
     }
 
     /** The {@linkplain #bit bits} of the pairs for which a quote has come or gone since the last call. */
