@@ -65,6 +65,7 @@ class MarkupReadersTest {
             GML     | graph [ node [ id 1 graphics [ id 7 ] ] edge [ target 2 w [ source 8 ] source "1" ] ] | 1 1
             GML     | graph[node[id 1 label"] edge ["]~# node [ id 3 ]~edge[source 1 target 2]] | 1 1
             GML     | graph [ node [ id 1 label "a \\"b\\" c" path "C:\\"~] edge [ source 1 target 2 ] ] | 1 1
+            GML     | graph [ node [ id 1 fill #FF0000 ] edge [ source 1 target 2 ] ] ] | 1 1
             DOT     | STRICT Graph "my graph" { node [shape=box; w=1][x]; rankdir=LR; a -- b -- c } | 1 1 2
             DOT     | graph { {a b} -- {c; {d}} -- e } | 2 2 2 3 3
             DOT     | graph { x; a -- subgraph s { b -- c } } | 0 2 2 2
@@ -85,6 +86,7 @@ class MarkupReadersTest {
             GRAPHML | <graphml>~<graph>~</graphml> | line 3
             GRAPHML | <!DOCTYPE graphml [<!ENTITY a 'b'>]><graphml/> | DOCTYPE
             GML     | graph [~node [ id 1 label "a ]~] | line 2
+            GML     | graph [ edge [ source 1 target 2 ] ]~edge [ source 1 target 3 ] ] | line 2
             GML     | graph [~node [ id 1 ]~~= ] | line 4
             DOT     | graph {~a -- b~c -- "d~} | line 3
             DOT     | graph {~a, b -- c } | line 2
