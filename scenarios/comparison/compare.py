@@ -16,14 +16,24 @@ from typing import NamedTuple
 HERE = Path(__file__).resolve().parent
 NEEDS = (
     "The comparison needs a built dsim, and Debian's g++, libsimgrid-dev, libboost-dev and python3-simpy3."
-    " With --igraph, it needs only python3-igraph."
+    " With --igraph, it needs only python3-igraph, and with --gossip only a JDK."
 )
 MESSAGES = 200_000
+GOSSIP_PEERS = 100
 
 # The size is the same as in election.yaml.
 # Each running node asks all higher nodes, the running ones answer, and the winner tells all others.
 NODES = 16
 ELECTION_MESSAGES = NODES * (NODES - 1) // 2 + (NODES - 1) * (NODES - 2) // 2 + NODES - 1
+
+# What igraph writes, into which file, and for how many peers. Each peer adds two edges.
+GRAPHS = [
+    ("a million edges in GML", "graph.gml", 500_000),
+    ("a million edges in GraphML", "graph.graphml", 500_000),
+    ("a million edges between names", "names.ncol", 500_000),
+    ("ten million numbered edges", "edges.txt", 5_000_000),
+    ("a million numbered edges", "edges.txt", 500_000),
+]
 
 OVERLAYS = 5
 PEERS = 100_000
@@ -74,12 +84,32 @@ def compare(
     print(f"| {title} | {messages:,} |", *(f"{statistics.median(each):.2f} |" for each in times), flush=True)
 
 
+def output_and_seconds(command: Command) -> tuple[str, float]:
+    """What a command prints, and the processor time of its whole process."""
+    before = os.times()
+    output = call(command)
+    after = os.times()
+    return output, after.children_user + after.children_system - before.children_user - before.children_system
+
+
+def compare_with_gossip(launcher: Path, bare: Command, rounds: int) -> None:
+    """Runs a bare simulation and a gossip run in turns, and prints the median cost of their messages."""
+    times = []
+    for _ in range(rounds):
+        bare_time = microseconds_per_message(bare).time
+        output, seconds = output_and_seconds([launcher, "run", "gossip", "--nodes", GOSSIP_PEERS, "--json"])
+        result = json.loads(output)
+        messages = result["metrics"]["messages.sent"]
+        gossip_time = 1e6 * seconds / messages
+        times.append((bare_time, gossip_time, gossip_time / bare_time, result["events"] / messages))
+    print("| bare message, µs | gossip message, µs | ratio | events per gossip message |\n| --- | --- | --- | --- |")
+    print("|", *(f"{statistics.median(column):.2f} |" for column in zip(*times)), flush=True)
+
+
 def alpha_and_seconds(command: Command) -> tuple[float, float]:
     """The exponent that a command prints, and the processor time of its whole process."""
-    before = os.times()
-    result = json.loads(call(command))
-    after = os.times()
-    seconds = after.children_user + after.children_system - before.children_user - before.children_system
+    output, seconds = output_and_seconds(command)
+    result = json.loads(output)
     return result["alpha"] if "xmin" in result else result["overlays"][0]["alphaMedian"], seconds
 
 
@@ -96,12 +126,13 @@ def compare_fits(title: str, dsim: Command, igraph: Command, tolerance: float, r
 
 def compare_with_igraph(launcher: Path, rounds: int) -> None:
     igraph: Command = [sys.executable, HERE / "on_igraph.py"]
-    call([*igraph, "write", "edges.txt", 500_000])
     print("| task | dsim, seconds | igraph, seconds | ratio |\n| --- | --- | --- | --- |")
-
-    # igraph cannot skip the test of the fit, so both sides draw one sample.
-    fit: Command = [launcher, "measure", "powerlaw", "edges.txt", "--edges", "--bootstrap", 1, "--json"]
-    compare_fits("read a million edges, and fit them", fit, [*igraph, "fit", "edges.txt", 1], 0.001, rounds)
+    for title, file, peers in GRAPHS:
+        call([*igraph, "write", file, peers])
+        # igraph cannot skip the test of the fit, so both sides draw one sample.
+        fit: Command = [launcher, "measure", "powerlaw", file, "--edges", "--bootstrap", 1, "--json"]
+        compare_fits(f"read and fit {title}", fit, [*igraph, "fit", file, 1], 0.001, rounds)
+        Path(file).unlink()
 
     # The two sides draw different overlays, so their exponents agree only roughly.
     study: Command = [launcher, "measure", "alpha", "--rules", "preferential", "--attractiveness", 0, "--json"]
@@ -113,8 +144,10 @@ def compare_with_igraph(launcher: Path, rounds: int) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, epilog=NEEDS)
     parser.add_argument("--dsim", type=Path, default=HERE.parent / "target", help="the folder with dsim and dsim.jar")
-    parser.add_argument("--rounds", type=int, default=3, help="how often each program is measured (default: 3)")
-    parser.add_argument("--igraph", action="store_true", help="compare fits of power laws, instead of simulations")
+    parser.add_argument("--rounds", type=int, default=5, help="how often each program is measured (default: 5)")
+    task = parser.add_mutually_exclusive_group()
+    task.add_argument("--igraph", action="store_true", help="compare fits of power laws, instead of simulations")
+    task.add_argument("--gossip", action="store_true", help="compare a bare message of dsim with a gossip message")
     options = parser.parse_args()
     if options.rounds < 1:
         parser.error("--rounds must be at least 1")
@@ -127,8 +160,11 @@ def main() -> None:
             compare_with_igraph(launcher, options.rounds)
             return
         call(["javac", "-proc:none", "-cp", jar, "-d", build, HERE / "OnDsim.java"])
-        call(["g++", "-std=c++17", "-O2", "-o", f"{build}/on_simgrid", HERE / "on_simgrid.cpp", "-lsimgrid"])
         dsim: Command = ["java", "-XX:+UseSerialGC", "-Xmn64m", "-cp", f"{jar}:{build}", "OnDsim"]
+        if options.gossip:
+            compare_with_gossip(launcher, [*dsim, 10, MESSAGES // 2 // 10], options.rounds)
+            return
+        call(["g++", "-std=c++17", "-O2", "-o", f"{build}/on_simgrid", HERE / "on_simgrid.cpp", "-lsimgrid"])
         peers: list[Command] = [[f"{build}/on_simgrid"], [sys.executable, HERE / "on_simpy.py"]]
 
         print("| task | messages | dsim | SimGrid | SimPy |\n| --- | --- | --- | --- | --- |")
