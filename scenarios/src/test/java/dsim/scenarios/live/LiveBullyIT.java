@@ -129,6 +129,16 @@ class LiveBullyIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"--seed, 1, smallest", "--dialect, f25, largest", "--order, largest, largest"})
+    void meetsBotsWithTheSameDefaultOrder(String option, String value, String order) throws IOException {
+        String serve = "serve gcd --port 0 --bots 1 --record gcd.rec " + option + " " + value;
+
+        Shell.in(directory).runUntil(" registers ", serve.split(" ", -1));
+
+        assertThat(Files.readString(directory.resolve("gcd.rec"))).contains("order: " + order);
+    }
+
     @Test
     void isVacuousIfAMemberHasTheOppositeOrder() {
         Shell shell = Shell.in(directory);
