@@ -22,7 +22,7 @@ import java.util.Optional;
 /**
  * The result of a simulated or live run that has ended.
  *
- * <p>Internal: the components from {@code ending} on may change in any release.
+ * <p>Only dsim creates a result, so the record may gain components.
  *
  * @param scenario the scenario
  * @param outcome passed, failed or vacuous
