@@ -32,6 +32,25 @@ final class Dot {
         tokens.skip(";");
         if (tokens.is("strict") || tokens.is("graph") || tokens.is("digraph")) {
             graph.remark("all but the first graph left out");
+        } else if (!tokens.isAtEnd()) {
+            refuseEarlyEnd();
+        }
+    }
+
+    /**
+     * Other text may follow the graph. But edges and a closing brace show that a stray brace has ended it too early.
+     */
+    private void refuseEarlyEnd() {
+        IllegalArgumentException error = tokens.error();
+        boolean hasEdge = false;
+        while (!tokens.isAtEnd()) {
+            if (tokens.skipEdge()) {
+                hasEdge = true;
+            } else if (hasEdge && tokens.is("}")) {
+                throw error;
+            } else {
+                tokens.advance();
+            }
         }
     }
 
@@ -92,7 +111,7 @@ final class Dot {
     private boolean readEdges(int first, int depth) {
         int sources = first;
         boolean isEdge = false;
-        while (tokens.skip("--") || tokens.skip("->")) {
+        while (tokens.skipEdge()) {
             isEdge = true;
             int targets = named.size();
             if (isAtSubgraph()) {

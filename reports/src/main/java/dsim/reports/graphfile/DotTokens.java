@@ -7,13 +7,16 @@ import java.util.regex.Pattern;
 /** Steps through the names, keywords and signs of a DOT file, and skips its comments. */
 final class DotTokens {
 
+    /** Graphviz would split {@code peer-1} and igraph's {@code 1e+22} at the sign, which no writer means. */
+    private static final String BARE = "-?[\\w.\\P{ASCII}]++(?:[-+][\\w.\\P{ASCII}]++)*+";
+
     private static final String STRING = "\"(?:[^\"\\\\]++|\\\\(?s:.))*+\"";
     private static final String HTML = "<(?:[^<>]++|<[^<>]*+>)*+>";
     private static final Pattern PLUS = Pattern.compile("\"\\s*+\\+\\s*+\"");
 
     /** The first group is a word, the second a string or HTML, and the third a sign. */
-    private static final Pattern TOKEN = Pattern.compile("\\s*+(?:(?://.*+|(?m:^)#.*+|/\\*(?s:.*?)\\*/)\\s*+)*+"
-            + "(?:(-?[\\w.\\P{ASCII}]++)|(" + STRING + "(?:\\s*+\\+\\s*+" + STRING + ")*+|" + HTML
+    private static final Pattern TOKEN = Pattern.compile("\\s*+(?:(?://.*+|#.*+|/\\*(?s:.*?)\\*/)\\s*+)*+"
+            + "(?:(" + BARE + ")|(" + STRING + "(?:\\s*+\\+\\s*+" + STRING + ")*+|" + HTML
             + ")|(--|->|(?s:.)|\\z))");
 
     private static final int WORD = 1;
@@ -31,7 +34,8 @@ final class DotTokens {
         advance();
     }
 
-    private void advance() {
+    /** Steps over the current token, which must not be the end of the file. */
+    void advance() {
         if (!matcher.find()) {
             throw new AssertionError("advanced past the end");
         }
@@ -61,6 +65,15 @@ final class DotTokens {
         if (!skip(signOrKeyword)) {
             throw error();
         }
+    }
+
+    boolean isAtEnd() {
+        return token.isEmpty();
+    }
+
+    /** Steps over the current token if it is the sign of an edge, and says whether it was. */
+    boolean skipEdge() {
+        return skip("--") || skip("->");
     }
 
     boolean isName() {

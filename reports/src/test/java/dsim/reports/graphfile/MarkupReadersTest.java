@@ -72,6 +72,10 @@ class MarkupReadersTest {
             DOT     | graph { /* a -- x */ "a" -- b // -- y~# c -- z~"node" -- a:p:n [label="} -- \\""] } | 1 1 2
             DOT     | graph { "a" + "b" -- c; ab -- -1.5; é--c } | 1 1 2 2
             DOT     | graph { a -- b } graph { c -- d } | 1 1
+            DOT     | graph { a -- b } }~-- done -- | 1 1
+            DOT     | graph { a -- b # or c~  # c -- d~} | 1 1
+            DOT     | graph { a -- b [weight=1e-07]; b -- c [weight=-1e+22] } | 1 1 2
+            DOT     | digraph { peer-1 -> peer-2; peer-2->node-a; 1--2 } | 1 1 1 1 2
             """)
     void findTheDegrees(GraphFormat format, String file, String expected) {
         assertEquals(expected, degrees(read(format, file).tally()));
@@ -91,6 +95,7 @@ class MarkupReadersTest {
             DOT     | graph {~a -- b~c -- "d~} | line 3
             DOT     | graph {~a, b -- c } | line 2
             DOT     | graph {~node -- a } | line 2
+            DOT     | graph { a -- b }~c -- d~} | line 2
             """)
     void nameTheLineOfAnError(GraphFormat format, String file, String expected) {
         String message = assertThrows(IllegalArgumentException.class, () -> read(format, file))
