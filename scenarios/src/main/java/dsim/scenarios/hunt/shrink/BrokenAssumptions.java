@@ -72,6 +72,35 @@ public final class BrokenAssumptions {
         return broken.build();
     }
 
+    /** As {@link #of}, but only for lost messages, and only for the algorithm whose own node has failed its check. */
+    static ImmutableSetMultimap<String, String> byLoss(RunResult result, Failure failure) {
+        ImmutableSetMultimap.Builder<String, String> broken = ImmutableSetMultimap.builder();
+        for (Assumptions each : Assumptions.of(result.scenario().groups())) {
+            BrokenAssumptions ofGroup = new BrokenAssumptions(each, result, failure);
+            if (ofGroup.losesMessages()
+                    && ofGroup.hasFailedItself()
+                    && !each.tolerates(FaultKind.LOSS, ofGroup.failed)) {
+                broken.put(each.group().runs(), FaultKind.LOSS.words().absence());
+            }
+        }
+        return broken.build();
+    }
+
+    private boolean losesMessages() {
+        return Noise.of(scenario.network()).contains(Noise.LOSS)
+                || faults.stream()
+                        .anyMatch(fault -> fault.kind().toleratedAs() == FaultKind.LOSS
+                                && fault.line().affected() > 0);
+    }
+
+    /** The assumptions of a server do not excuse a user's client that gives up after one lost message. */
+    private boolean hasFailedItself() {
+        boolean isOwnNode = failure.nodes().isEmpty()
+                ? scenario.algorithms().size() == 1
+                : nodes.stream().map(Address::host).anyMatch(failure.nodes().get(0)::equals);
+        return isOwnNode && failed.stream().allMatch(assumptions::isJudgedBy);
+    }
+
     /** The assumption to name for the causes of a failure, given the rerun that had only these causes. */
     public static Optional<Causes.Assumption> byCauses(List<Disturbance> causes, RunResult rerun, Failure failure) {
         return Assumptions.of(rerun.scenario().groups()).stream()

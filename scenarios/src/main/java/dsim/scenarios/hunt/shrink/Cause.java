@@ -138,15 +138,21 @@ final class Cause {
     }
 
     private ScenarioDraft calm(ScenarioDraft draft, int faults) {
-        ScenarioDraft calm = Variations.without(draft, original)
-                .withList(FAULTS, draft.list(FAULTS).stream().limit(faults).toList());
+        return withoutNoise(Variations.without(draft, original)
+                .withList(FAULTS, draft.list(FAULTS).stream().limit(faults).toList()));
+    }
+
+    /** A scenario without the random loss and duplicates of its network. */
+    static ScenarioDraft withoutNoise(ScenarioDraft draft) {
+        ScenarioDraft calm = draft;
         List<Tree> links = draft.get("network", "links")
                 .map(list -> ((Tree.Listing) list).items())
                 .orElse(List.of());
         for (String key : DISTURBANCES) {
-            if (draft.get("network", key).isPresent()
-                    || draft.get("network", "preset").isPresent()) {
+            if (draft.get("network", "preset").isPresent()) {
                 calm = calm.with("network." + key, "0%");
+            } else if (draft.get("network", key).isPresent()) {
+                calm = calm.with("network." + key, "");
             }
             for (int i = 0; i < links.size(); i++) {
                 calm = calm.with("network.links[" + i + "]." + key, "0%");

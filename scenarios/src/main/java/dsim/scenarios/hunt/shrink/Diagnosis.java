@@ -15,21 +15,33 @@ import dsim.scenarios.model.Chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Helps to tell a bug from a limit. Actors declare what they tolerate, so their failure names the broken assumptions.
  * dsim cannot know what a program promises, so its failure names the kinds of random faults that it needs.
  */
-public record Diagnosis(Chaos chaos, ScenarioShrinker.Failing smallest) {
+public record Diagnosis(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest) {
 
     private static final int CLAUSES_MAX = 2;
 
+    /** The diagnosis of a shrunk failure. Without random faults, there is one only if a lost message excuses it. */
+    public static Optional<Diagnosis> of(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest) {
+        return Optional.of(new Diagnosis(chaos, smallest))
+                .filter(it -> chaos.isPresent() || !it.broken().isEmpty());
+    }
+
+    /** Planned faults excuse nothing, because the scenario's author expects the algorithm to survive them. */
+    private ImmutableSetMultimap<String, String> broken() {
+        return chaos.stream().allMatch(Chaos::keepsToAssumptions)
+                ? BrokenAssumptions.byLoss(smallest.result(), smallest.failure())
+                : BrokenAssumptions.of(smallest.result(), smallest.failure(), ImmutableSet.of());
+    }
+
     /** The sentences for the short answer, and the same facts for JSON. */
     public ImmutableList<Section> sections() {
-        ImmutableSetMultimap<String, String> broken = chaos.keepsToAssumptions()
-                ? ImmutableSetMultimap.of()
-                : BrokenAssumptions.of(smallest.result(), smallest.failure(), ImmutableSet.of());
+        ImmutableSetMultimap<String, String> broken = broken();
         Map<String, ?> fields = ImmutableMap.of(
                 "needs",
                 needed().map(FaultKind::toString).toList(),
@@ -93,8 +105,10 @@ public record Diagnosis(Chaos chaos, ScenarioShrinker.Failing smallest) {
      */
     public ImmutableList<FaultKind> otherKinds() {
         return needed().limit(smallest.result().scenario().hasPrograms() ? 1 : 0)
-                .flatMap(harshest ->
-                        chaos.kinds().stream().map(Chaos.Kind::faultKind).filter(kind -> !mayReplace(kind, harshest)))
+                .flatMap(harshest -> chaos.stream()
+                        .flatMap(random -> random.kinds().stream())
+                        .map(Chaos.Kind::faultKind)
+                        .filter(kind -> !mayReplace(kind, harshest)))
                 .collect(ImmutableList.toImmutableList());
     }
 

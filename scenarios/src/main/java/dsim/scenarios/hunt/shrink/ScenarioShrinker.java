@@ -17,6 +17,7 @@ import dsim.scenarios.program.StalledException;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.ScenarioRun;
+import dsim.scenarios.run.trail.Disturbance.Noise;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
@@ -36,6 +37,7 @@ import java.util.function.BooleanSupplier;
  *   <li>A temporary fault never becomes permanent. A crash keeps its restart, and a partition keeps its heal.
  *   <li>If the original scenario passes without faults, random loss and variations, the smaller scenario must pass
  *       without them too.
+ *   <li>If it does, shrinking first tries to remove the random loss and duplicates, and only then the faults.
  *   <li>If something fails to happen even without faults, as in a deadlock, all nodes and requests stay.
  *   <li>An exception must come from the same line.
  *   <li>If a check waits for the effect of a fault, such as the line "p2 has crashed", that fault stays.
@@ -211,6 +213,7 @@ public final class ScenarioShrinker {
         String originalStop =
                 search.best().draft().get("stop").map(FlowText::of).orElse("");
         keepFailedCheck();
+        removeNoise();
         FewerFaults faults = new FewerFaults(search);
         List<FaultSchedule.Entry> planned =
                 search.faults().subList(0, search.best().plannedFaults());
@@ -251,6 +254,14 @@ public final class ScenarioShrinker {
         return best.result().verdicts().get(best.failure().position()).judged().isPresent()
                 && !FailureStory.isException(best.failure().check())
                 && best.failure().isOfSafety(best.result());
+    }
+
+    /** While the network loses messages at random, a lost message could take the place of each removed fault. */
+    private void removeNoise() {
+        if (search.isCauseKnown()
+                && !Noise.of(search.best().result().scenario().network()).isEmpty()) {
+            search.fails(Cause.withoutNoise(search.best().draft()));
+        }
     }
 
     /** The other checks have no effect on the run. */

@@ -5,6 +5,7 @@ import static dsim.scenarios.hunt.shrink.DraftEntries.FAULTS;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.run.trail.Disturbance.Noise;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
@@ -30,7 +31,8 @@ public record SingleMessages(Candidates search) {
         ImmutableList<Tree> others = search.best().draft().list(FAULTS).stream()
                 .filter(fault -> !DraftEntries.kindOf(fault).dropsMessages())
                 .collect(ImmutableList.toImmutableList());
-        boolean isLossy = search.best().draft().get("network", "loss").isPresent();
+        boolean isLossy = search.best().draft().get("network", "loss").isPresent()
+                && Noise.of(search.best().result().scenario().network()).contains(Noise.LOSS);
         int replaced = search.best().draft().list(FAULTS).size() - others.size() + (isLossy ? 1 : 0);
         if (replaced > 0) {
             ImmutableList<Tree> single = messages().lost().stream()
