@@ -1,7 +1,8 @@
 /**
  * Changes a view: moves, zooms, selects, searches.
  *
- * @param on its functions are called after a change of the selection (select), of what is hidden (arrange), and of anything (change)
+ * @param on its functions are called after a change of the selection (select), of what is hidden (arrange), and of anything (change),
+ *     and with the time of a failure that the reader has asked for (failure)
  */
 function createNavigation(view, on) {
   const LEFT_MAX = 150, ROW_MIN = 6, ROW_MAX = 64;
@@ -127,7 +128,9 @@ function createNavigation(view, on) {
 
   function nextFailure() {
     const failures = view.run.marks.filter(mark => mark.isFailure);
-    if (failures.length) open(failures[(failures.indexOf(opened) + 1) % failures.length]);
+    if (!failures.length) return;
+    open(failures[(failures.indexOf(opened) + 1) % failures.length]);
+    on.failure(opened.at);
   }
 
   /** Selects the event that explains a mark, and centres the mark, or the event if both are too far apart to be in sight. */

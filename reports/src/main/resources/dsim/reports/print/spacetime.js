@@ -31,7 +31,7 @@ function spaceTime(root, link = () => {}) {
   const keys = keysDialog(root);
 
   const view = createView(), screen = createScreen(view, canvas);
-  const go = createNavigation(view, {change: onChange, select: onSelect, arrange: onArrange});
+  const go = createNavigation(view, {change: onChange, select: onSelect, arrange: onArrange, failure: player.seek});
   let remembering, now = -1, isInSight = false;
   new IntersectionObserver(entries => isInSight = entries.at(-1).isIntersecting, {threshold: 0.2}).observe(canvas);
   ['pointerdown', 'wheel', 'keydown'].forEach(input => canvas.addEventListener(input, event => event.key === ' ' || player.pause()));

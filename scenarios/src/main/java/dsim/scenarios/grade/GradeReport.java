@@ -182,7 +182,10 @@ public record GradeReport(
                                 Iterables.filter(marks, mark -> !why(mark).isEmpty()))
                         .words("", "student", mark -> mark.submission().student())
                         .words("", "result", GradeReport::result)
-                        .words("", "why", mark -> cause(mark) + detail(mark) + ignoredSettings(mark))
+                        .words(
+                                "",
+                                "why",
+                                mark -> mark.withException(cause(mark) + detail(mark)) + ignoredSettings(mark))
                         .build());
     }
 

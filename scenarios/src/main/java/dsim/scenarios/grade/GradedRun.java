@@ -38,6 +38,8 @@ public record GradedRun(
         NOT_STARTED,
         /** A program ended later with a status other than 0. */
         GAVE_UP,
+        /** A program of the student raised an exception that the scenario allows. */
+        RAISED,
         /** A program of the teacher raised an exception or ended with an error. */
         TEACHER,
         /** Only programs with a single thread were interrupted. */
@@ -77,6 +79,14 @@ public record GradedRun(
     Stream<String> hints() {
         boolean readsFacts = failed().anyMatch(failure -> failure.kind() == CheckResult.Kind.NEEDS_ALL_FACTS);
         return summary.warnings().stream().filter(warning -> readsFacts || !idleRules.contains(warning));
+    }
+
+    /** A reason why this run has not passed, followed by its allowed exception, unless the reason quotes it. */
+    String withException(String reason) {
+        return note(Note.RAISED)
+                .filter(clause -> !reason.contains(clause.replaceFirst("^\\S+ raised ", "")))
+                .map(clause -> reason + "; " + clause)
+                .orElse(reason);
     }
 
     /** An incident of a run that has not passed. */

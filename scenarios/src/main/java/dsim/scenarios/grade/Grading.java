@@ -145,7 +145,7 @@ public final class Grading {
                     return Optional.of(new Mark.Varied(
                             String.join(", ", further.values()),
                             run.nouns(needed),
-                            new Mark.Finding(Mark.Kind.FAILED_CHECK, i, observed),
+                            new Mark.Finding(Mark.Kind.FAILED_CHECK, i, run.withException(observed)),
                             varied.variations(),
                             run.summary().isDecidedByPlan()));
                 }
@@ -260,8 +260,8 @@ public final class Grading {
                 .filter(group -> submission.teachers().contains(group.name()))
                 .flatMap(group -> group.addresses().stream())
                 .collect(ImmutableSet.toImmutableSet());
-        Incidents ofDrawn = new Incidents(teachers);
-        Incidents ofPlan = new Incidents(teachers);
+        Incidents ofDrawn = new Incidents(scenario, teachers);
+        Incidents ofPlan = new Incidents(scenario, teachers);
         Evidence.FinalStates endings = new Evidence.FinalStates();
 
         int planned = scenario.faults().entries().size();

@@ -5,8 +5,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
+import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.StepListener;
+import dsim.scenarios.run.trail.AllowedExceptions;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.EnumMap;
@@ -32,6 +34,7 @@ final class Incidents implements StepListener, StateSink {
     private static final int QUOTED = 160;
 
     private final ImmutableSet<Address> ofTeacher;
+    private final AllowedExceptions allowed;
     private final Map<Address, Long> startedAtNanos = new HashMap<>();
     private final Map<Address, ProgramObservation> lastWords = new HashMap<>();
     private final Set<Address> showUsage = new HashSet<>();
@@ -41,7 +44,8 @@ final class Incidents implements StepListener, StateSink {
     private ImmutableList<String> idleRules = ImmutableList.of();
     private boolean hasSwitchedThreads;
 
-    Incidents(ImmutableSet<Address> ofTeacher) {
+    Incidents(Scenario scenario, ImmutableSet<Address> ofTeacher) {
+        this.allowed = new AllowedExceptions(scenario);
         this.ofTeacher = ofTeacher;
     }
 
@@ -55,6 +59,9 @@ final class Incidents implements StepListener, StateSink {
             lastWords.put(node, raised);
             if (ofTeacher.contains(node)) {
                 first.putIfAbsent(GradedRun.Note.TEACHER, node.host() + " raised " + raised);
+            } else {
+                allowed.on(event);
+                allowed.first().ifPresent(clause -> first.put(GradedRun.Note.RAISED, clause));
             }
         } else if (event.subject() instanceof ProgramObservation.Printed printed) {
             lastWords.put(node, printed);

@@ -154,6 +154,14 @@ public record Mark(
                 .orElse(new Finding(Kind.PASSED, 0, ""));
     }
 
+    /** A remark on this mark, followed by the allowed exception of the run that has kept it from passing. */
+    String withException(String remark) {
+        Finding finding = finding();
+        return result() == Result.PASSED || finding.run >= runs.size()
+                ? remark
+                : runs.get(finding.run).withException(remark);
+    }
+
     /** The seed behind the result, if it shows that result only without its random faults. */
     public Optional<Seed> seedOfPlan() {
         return runs.stream()
@@ -202,6 +210,8 @@ public record Mark(
                 .boxed()
                 .flatMap(index -> observed
                         .apply(runs.get(index))
+                        .map(text ->
+                                kind == Kind.PASSED ? text : runs.get(index).withException(text))
                         .map(text -> new Finding(
                                 kind, index, "seed " + runs.get(index).seed() + ": " + text))
                         .stream())

@@ -1,6 +1,7 @@
 package dsim.algorithms.election.report;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
@@ -18,6 +19,7 @@ import dsim.trace.TraceSink;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,9 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
 
     private final Set<Address> members = new HashSet<>();
     private final Set<Address> electing = new HashSet<>();
+    /** The running leaders, in the order in which they began to lead. */
+    private final Set<Address> bySeniority = new LinkedHashSet<>();
+
     private IdOrder order = IdOrder.LARGEST;
 
     /** Whether a node has started an election since all agreed. */
@@ -106,6 +111,8 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         boolean wasAgreed = leadership.isAgreed();
         int live = leadership.live();
         leadership.on(event);
+        bySeniority.retainAll(leadership.holders());
+        bySeniority.addAll(leadership.holders());
         Map<Address, Appearance> changed = new LinkedHashMap<>();
         if (live != leadership.live() || !leaders.equals(leadership.holders())) {
             leadership.statuses().forEach(member -> changed.put(member.node(), of(member)));
@@ -176,7 +183,9 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
             return labelled.apply("was leading");
         } else if (leadership.holders().size() > 1) {
             Appearance rival = labelled.apply("one of " + leadership.holders().size() + " leaders");
-            return highestAbove(member.self()).isEmpty() ? rival : rival.wrong("leads beside another leader");
+            return member.node().equals(Iterables.getFirst(bySeniority, member.node()))
+                    ? rival
+                    : rival.wrong("began to lead beside another leader");
         }
         return highestAbove(member.self())
                 .map(other -> labelled.apply("leader, but " + other.node().host() + " outranks it")

@@ -140,6 +140,7 @@ class RunPageIT extends WithVisitor {
         visitor.sees("drawn().nanos === 5e9");
         visitor.sees("$('.player').offsetTop < $('figure').offsetTop");
         visitor.changes("drawn().nanos", () -> visitor.find(".story button").click());
+        visitor.changes("drawn().nanos", () -> visitor.click("Next failure"));
     }
 
     @Test

@@ -30,6 +30,7 @@ import dsim.scenarios.run.RequestReport;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.Warnings;
 import dsim.scenarios.run.text.RunText;
+import dsim.scenarios.run.trail.AllowedExceptions;
 import dsim.scenarios.run.trail.EarlyExits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -95,7 +96,10 @@ final class RunAnswer {
 
     private Answer with(Answer own, List<String> onRoles) {
         Answer answer = FailureStory.in(result).isEmpty()
-                ? Answer.in(List.of(EarlyExits.in(result.sections()), ofWholeRun(own, onRoles)))
+                ? Answer.in(List.of(
+                        EarlyExits.in(result.sections()),
+                        ofWholeRun(own, onRoles),
+                        AllowedExceptions.in(result.sections())))
                 : ofFailure(own);
         return Answer.in(List.of(answer, IgnoredSettings.answer(IgnoredSettings.in(result.sections()))));
     }

@@ -29,6 +29,15 @@ final class Complaint {
     /** The facts that the check quotes, latest first. Without any, the last changes of its nodes. */
     final List<Step> facts;
 
+    /** The facts that the check itself has passed. A trail never hides them. */
+    final List<Step> quoted;
+
+    /** How the programs that a checker names have ended just after the time of its failure. */
+    final List<Step> endings;
+
+    /** When the first of the programs that a checker names has started; 0 for other checks. */
+    final long beginNanos;
+
     final List<Address> nodes;
 
     /** The quoted operations, by the step of their row: the answer of a read, and the begin of any other operation. */
@@ -46,11 +55,16 @@ final class Complaint {
     private final StepsToFailure steps;
     private final MessageText texts;
 
-    Complaint(FailedRun run, StepsToFailure steps, MessageText texts, List<QuotedOperation> quoted) {
+    Complaint(
+            FailedRun run,
+            List<Step> recorded,
+            StepsToFailure steps,
+            MessageText texts,
+            List<QuotedOperation> history) {
         this.steps = steps;
         this.texts = texts;
         this.failure = run.failure();
-        quoted.forEach(each ->
+        history.forEach(each ->
                 operations.put(steps.of(each.isRead() ? each.end().orElse(each.begin()) : each.begin()), each));
         Map<String, Address> byName = new HashMap<>();
         run.scenario().groups().forEach(group -> group.addresses().forEach(node -> byName.put(node.host(), node)));
@@ -76,18 +90,60 @@ final class Complaint {
                 .toList();
 
         List<Step> found = new ArrayList<>(operations.keySet());
-        failure.facts().forEach(fact -> found.add(steps.of(fact)));
-        if (run.source() == FailedRun.Source.CHECKER) {
-            found.addAll(mentionedLines(named));
+        quoted = failure.facts().stream().map(steps::of).toList();
+        found.addAll(quoted);
+        // A checker judges programs. The last changes of dsim's own nodes belong to their talks with other programs.
+        boolean isOfChecker = run.source() == FailedRun.Source.CHECKER;
+        List<Address> programs = named.stream()
+                .filter(node -> isOfChecker && steps.programs.contains(node))
+                .toList();
+        List<Address> suspects = programs.isEmpty() ? named : programs;
+        beginNanos = programs.stream()
+                .flatMap(node -> steps.at(node).stream()
+                        .filter(step -> step.is(Kind.START))
+                        .limit(1))
+                .mapToLong(Step::atNanos)
+                .min()
+                .orElse(0);
+        endings = programs.stream()
+                .flatMap(node -> ending(node, recorded).stream())
+                .toList();
+        if (isOfChecker) {
+            found.addAll(mentionedLines(suspects));
         }
         isOmission = found.size() < 2 && wrongStep.isEmpty();
         if (found.isEmpty() && run.source() != FailedRun.Source.METRIC) {
-            found.addAll(inPlaceOfFacts(wrongStep, named));
+            found.addAll(inPlaceOfFacts(wrongStep, suspects));
         }
         facts = found.stream().sorted(Step.IN_ORDER.reversed()).toList();
         nodes = Stream.concat(named.stream(), found.stream().map(Step::node))
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * The exception and the exit with which a program has given up instead of sending its next message, and the
+     * connection that had ended before them. A checker sees neither, so it dates its failure earlier.
+     */
+    private List<Step> ending(Address node, List<Step> recorded) {
+        List<Step> ending = new ArrayList<>();
+        Optional<Step> disconnection = Optional.empty();
+        for (Step step : recorded) {
+            if (!step.node().equals(node) || step.atNanos() <= failure.atNanos()) {
+                continue;
+            } else if (step.is(Kind.SEND) || step.is(Kind.CRASH)) {
+                break;
+            } else if (step.is(Kind.DISCONNECT) && ending.isEmpty()) {
+                disconnection = Optional.of(step);
+            } else if (step.subject() instanceof ProgramObservation.Exited
+                    || (step.subject() instanceof ProgramObservation.Raised && ending.isEmpty())) {
+                ending.add(step);
+            }
+        }
+        if (!ending.isEmpty()) {
+            disconnection.ifPresent(ending::add);
+        }
+        return ending;
     }
 
     /**

@@ -38,6 +38,7 @@ final class FactRules {
 
     void showFacts() {
         complaint.facts.forEach(fact -> ranking.propose(FACT, fact));
+        complaint.endings.forEach(step -> ranking.propose(FACT, step));
         ranking.propose(
                 FACT,
                 steps.all.reverse().stream()

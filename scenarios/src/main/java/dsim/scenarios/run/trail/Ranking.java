@@ -93,7 +93,8 @@ final class Ranking {
 
     /**
      * A restart is told with its crash, and a timer shows in what its node does next. Other keys, messages after the
-     * wrong step, and messages to a node that does not exist explain nothing.
+     * wrong step or before the start of the programs that a checker names, and messages to a node that does not exist
+     * explain nothing.
      */
     boolean isInformative(Step step) {
         boolean isAfterwards = !complaint.isOmission
@@ -103,6 +104,7 @@ final class Ranking {
         return !step.is(Kind.START)
                 && (!step.is(Kind.TIMER) || complaint.isFatal(step))
                 && !isAfterwards
+                && !(step.isMessage() && step.atNanos() < complaint.beginNanos)
                 && !Faults.isLostBy(DropReason.NO_SUCH_NODE, step)
                 && (!otherKeys.include(step) || triggers.contains(step));
     }

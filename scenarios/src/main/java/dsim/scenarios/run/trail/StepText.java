@@ -70,7 +70,7 @@ final class StepText {
         for (Step step : recorded) {
             if (nodes.contains(step.node())
                     && !(step.subject() instanceof Incident)
-                    && step.atNanos() <= run.failure().atNanos()) {
+                    && (step.atNanos() <= run.failure().atNanos() || complaint.endings.contains(step))) {
                 try {
                     Optional<String> sentence = narrator.apply(step.event);
                     if (step.is(Kind.OBSERVATION) && algorithm.hasNarrator()) {
@@ -89,7 +89,8 @@ final class StepText {
      * object to.
      */
     boolean isInternal(Step step) {
-        boolean isObjectedTo = !complaint.isOmission && complaint.facts.contains(step);
+        boolean isObjectedTo =
+                complaint.quoted.contains(step) || (!complaint.isOmission && complaint.facts.contains(step));
         return passedOver.contains(step) && predicate(step).isEmpty() && !isObjectedTo;
     }
 
@@ -279,6 +280,10 @@ final class StepText {
                         case WatchRule.OTHER -> "follows another node";
                         default -> "takes " + knows.leader() + " for the leader";
                     });
+        } else if (subject instanceof ProgramObservation.TellsTime tells && complaint.quoted.contains(step)) {
+            return Optional.of("gives '" + tells.text() + "' as its time");
+        } else if (subject instanceof ProgramObservation.KnowsSuccessor knows && complaint.quoted.contains(step)) {
+            return Optional.of("prints '" + knows.line() + "'");
         } else if (subject instanceof FailedRun.Promotion promotion) {
             return Optional.of("becomes " + promotion.role());
         } else if (subject instanceof OmissionRules.Silence silence) {

@@ -44,6 +44,9 @@ final class StepsToFailure {
 
     final ImmutableList<Step> messages;
 
+    /** The nodes that run programs. */
+    final ImmutableSet<Address> programs;
+
     private final ImmutableListMultimap<Address, Step> byNode;
     private final ImmutableListMultimap<Address, Step> bySender;
     private final Multiset<String> types = HashMultiset.create();
@@ -51,7 +54,7 @@ final class StepsToFailure {
     StepsToFailure(List<Step> recorded, FailedRun run) {
         long failureNanos = run.failure().atNanos();
         // The timers of programs have no names, so they tell nothing.
-        Set<Address> programs = run.scenario().groups().stream()
+        programs = run.scenario().groups().stream()
                 .filter(Group::runsPrograms)
                 .flatMap(group -> group.addresses().stream())
                 .collect(ImmutableSet.toImmutableSet());
