@@ -53,7 +53,11 @@ public record DisconnectCause(Kind kind, String detail, Duration retryAfter) {
         NO_WEBSOCKET(
                 "the server does not answer as a WebSocket",
                 "Check the path of the URL, and whether it needs ws:// or wss://"),
-        OVERSIZE("a message was too large", "Check the URL");
+        OVERSIZE("a message was too large", "Check the URL"),
+        /** The connection was open, but it was closed or reset before the server had answered. */
+        HANDSHAKE_CUT(
+                "the connection was cut during the handshake",
+                "A filter in your network may block this service, so try another network. Also check whether the URL needs ws:// or wss://");
 
         private final String description;
         private final String advice;

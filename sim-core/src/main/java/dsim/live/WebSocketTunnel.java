@@ -213,10 +213,12 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         Optional<Kind> ofTls = Tls.problem(cause);
-        if (ofTls.isEmpty()
-                && handshaker.isHandshakeComplete()
-                && (cause instanceof IOException || cause instanceof PrematureChannelClosureException)) {
+        boolean isCut =
+                ofTls.isEmpty() && (cause instanceof IOException || cause instanceof PrematureChannelClosureException);
+        if (isCut && handshaker.isHandshakeComplete()) {
             context.fireExceptionCaught(cause);
+        } else if (isCut && !isOver) {
+            fail(context, new DisconnectCause(Kind.HANDSHAKE_CUT, ""));
         } else if (!isOver) {
             fail(context, new DisconnectCause(ofTls.orElse(isOversize(cause) ? Kind.OVERSIZE : Kind.NO_WEBSOCKET), ""));
         }
@@ -225,7 +227,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         if (!isOver && !handshaker.isHandshakeComplete()) {
-            fail(context, new DisconnectCause(Kind.NO_WEBSOCKET, "it closed the connection"));
+            fail(context, new DisconnectCause(Kind.HANDSHAKE_CUT, ""));
         }
         context.fireChannelInactive();
     }

@@ -179,7 +179,8 @@ class LabExperimentsTest {
         for (String name : List.of(lab.name(), lab.scenario())) {
             shell.run("run", name, "--help").assertSays(ExitCode.OK, commands);
             shell.run("explain", name, "--brief").assertSays(ExitCode.OK, commands);
-            shell.run("run", name, "--amount", "1000").assertSays(ExitCode.USAGE, commands);
+            shell.run("run", name, "--amount", "1000")
+                    .assertSays(ExitCode.USAGE, lab.inputs().get(0).option(), "--help");
         }
     }
 

@@ -2,6 +2,7 @@ package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dsim.reports.print.PlainText;
@@ -10,9 +11,11 @@ import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MistypedTest {
 
@@ -54,6 +57,10 @@ class MistypedTest {
         live gcd localhost                   ; localhost: expected an address HOST:PORT, found 'localhost', such as 127.0.0.1:50001
         live bully --gcd a:0                 ; a:0: port 0 is not a valid destination
         live arbitrage a:0                   ; a:0: port 0 is not a valid destination
+        serve seed                           ; unknown command 'seed'. Did you mean 'live gossip-seed' or 'live torrent-seed'?
+        live gossip                          ; unknown command 'gossip'. Did you mean 'live gossip-seed' or 'live gossip-peer'?
+        serve                                ; name a server: gcd, member, pricefeed, bitcoin, uppercase, clock, berkeley, tracker. For example:
+        measure elections --algorithms a,b   ; the jar 'a,b' does not exist. --algorithms loads your own algorithms from a jar, as in --algorithms my.jar. It does not choose among algorithms
         explain leader-agred                 ; unknown name 'leader-agred'. Did you mean 'leader-agreed'?
         """)
     void isReportedWithASuggestion(String line, String sentence) throws IOException {
@@ -66,5 +73,26 @@ class MistypedTest {
         assertAll(said.err().lines().map(each -> () -> assertTrue(each.length() <= PlainText.WIDTH, each)));
         assertEquals(ExitCode.USAGE, said.exitCode());
         assertEquals("", said.out());
+    }
+
+    @Test
+    void anUnknownOptionOfALabShowsItsInputsWithoutItsExperiments() {
+        Shell.Said said = Shell.in(directory).run("run", "bully", "--xyzzy");
+
+        said.assertSays(ExitCode.USAGE, "--identity");
+        assertFalse(said.err().contains("Experiments"), said.err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cut", "loss", "slow", "duplicate", "reorder"})
+    void theExampleForAFaultOfLinksIsValid(String fault) throws IOException {
+        Path file = directory.resolve("s.yaml");
+        String scenario = "stop: {at: 2s}\nnodes: {p: {run: bully, count: 2}}\nfaults:\n- at: 1s\n  " + fault + ": ";
+        Files.writeString(file, scenario + "50%");
+        String error = Shell.in(directory).run("run", "s.yaml").err().replaceAll("\\s+", " ");
+
+        Files.writeString(file, scenario + error.replaceFirst(".*such as (\\{.*?}).*", "$1"));
+
+        Shell.in(directory).run("check", "s.yaml").assertSays(ExitCode.OK);
     }
 }

@@ -10,6 +10,7 @@ import dsim.scenarios.testkit.Program;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -128,6 +129,80 @@ class TrueCausesIT {
                             .find(),
                     said.out());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ws, true", "wss, true", "ws, false"})
+    @Tag("proof")
+    void tryACutHandshakeThreeTimesAndNameAFilter(String scheme, boolean resets) throws IOException {
+        try (ServerSocket filter = server();
+                Running client = Shell.in(directory)
+                        .start(
+                                "live",
+                                "arbitrage",
+                                scheme + "://127.0.0.1:" + filter.getLocalPort() + "/v2",
+                                "--exchange",
+                                "kraken",
+                                "--brief")) {
+            for (int attempt = 0; attempt < 3; attempt++) {
+                try (Socket connection = filter.accept()) {
+                    assertTrue(connection.getInputStream().read(new byte[65_536]) > 0);
+                    connection.setSoLinger(resets, 0);
+                }
+            }
+
+            Shell.Said said = client.prints("UNREACHABLE").stop();
+
+            assertTrue(said.out().contains("filter") && said.out().contains("ws://"), said.out());
+            assertFalse(said.out().contains("path"), said.out());
+        }
+    }
+
+    @Test
+    void nameTheFirewallAndThePortOfAnUnansweredDatagram() throws IOException {
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            run("live cristian 127.0.0.1:" + silent.getLocalPort()
+                            + " --dialect ntp --tries 1 --answer-within 100ms --json")
+                    .assertSays(ExitCode.UNREACHABLE, "firewall", "UDP port " + silent.getLocalPort());
+        }
+    }
+
+    @Test
+    void keepTheSeedAndTheTriesOutOfTheShortAnswer() {
+        try (Running server = Shell.in(directory).start("serve", "clock", "--port", "0")) {
+            String client =
+                    "live cristian 127.0.0.1:" + server.port() + " --tries 2 --answer-within 5min --seed 424242424242";
+
+            String brief = run(client + " --brief").out();
+            String whole = run(client + " --details").out();
+
+            for (String detail : List.of("424242424242", "estimates")) {
+                assertFalse(brief.contains(detail), brief);
+                assertTrue(whole.contains(detail), whole);
+            }
+        }
+    }
+
+    @Test
+    void sayThatADownloadWaitsForASeed() throws IOException {
+        Files.writeString(directory.resolve("film"), "data");
+        try (Running tracker = Shell.in(directory).start("serve", "tracker", "--port", "0")) {
+            run("torrent-make film --out film.torrent --tracker http://127.0.0.1:" + tracker.port() + "/announce")
+                    .assertSays(ExitCode.OK);
+            try (Running fetch = Shell.in(directory)
+                    .startWatched("live", "torrent-fetch", "film.torrent", "--out", "copy", "--port", "0")) {
+                assertEquals(
+                        ExitCode.UNREACHABLE,
+                        fetch.prints("waiting for a seed").stop().exitCode());
+            }
+        }
+    }
+
+    @Test
+    void pointFromThePageOfALiveRunToARecording() {
+        run("serve clock --port 0 --for 1ms --html run.html").assertSays(ExitCode.OK);
+
+        run("replay run.html").assertSays(ExitCode.USAGE, "--record");
     }
 
     @Test

@@ -99,6 +99,12 @@ public final class Shell {
         return new Running((out, err) -> InProcess.run(console(out, err), args));
     }
 
+    /** Starts a live command whose progress line a person watches. The line needs a clock that runs. */
+    public Running startWatched(String... args) {
+        return new Running(
+                (out, err) -> InProcess.run(with(Ticker.systemTicker()).console(out, out, true), args));
+    }
+
     /** Runs a live command until it has printed a text. */
     public Said runUntil(String text, String... args) {
         try (Running command = start(args)) {
@@ -111,10 +117,14 @@ public final class Shell {
     }
 
     private Console console(PrintWriter out, PrintWriter err) {
+        return console(out, err, false);
+    }
+
+    private Console console(PrintWriter out, PrintWriter err, boolean isWatched) {
         return new Console(
                 out,
                 err,
-                false,
+                isWatched,
                 new Screen(false, environment),
                 clock,
                 directory,

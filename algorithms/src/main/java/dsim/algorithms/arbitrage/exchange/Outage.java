@@ -68,6 +68,8 @@ public sealed interface Outage {
                     .isPresent();
             return reason == DisconnectReason.CLOSED
                     || reason == DisconnectReason.RESET
+                    || cause.filter(it -> it.kind() == DisconnectCause.Kind.HANDSHAKE_CUT)
+                            .isPresent()
                     || (isServerError && pause().compareTo(ExchangeSession.BACK_OFF_MAX) <= 0);
         }
     }

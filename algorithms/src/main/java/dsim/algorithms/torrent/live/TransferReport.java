@@ -163,11 +163,21 @@ final class TransferReport implements LiveObserver {
         }
         double share = (double) (stored + fetched) / torrent.pieces();
         double left = torrent.length() * (1 - share);
+        String speed = Numbers.fixed(rate / MEGA, 1) + " MB/s"
+                + (rate > 0 ? ", " + Numbers.fixed(Math.ceil(left / rate), 0) + " s left" : "");
         return Optional.of(new WorkDone(
                 share,
                 Numbers.fixed(100 * share, 0) + " % of " + Numbers.fixed(torrent.length() / MEGA, 1) + " MB, "
-                        + Numbers.fixed(rate / MEGA, 1) + " MB/s"
-                        + (rate > 0 ? ", " + Numbers.fixed(Math.ceil(left / rate), 0) + " s left" : "")));
+                        + (received == 0 ? "waiting for " + awaited() : speed)));
+    }
+
+    private String awaited() {
+        if (hasMetPeer) {
+            return "a connected peer to send data";
+        }
+        return trackerProblem.isPresent()
+                ? "peers from the tracker " + tracker.address()
+                : "a seed: the tracker lists no peer that answers";
     }
 
     @Override

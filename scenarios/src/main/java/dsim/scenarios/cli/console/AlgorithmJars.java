@@ -72,7 +72,11 @@ public record AlgorithmJars(ImmutableList<String> paths, ImmutableList<String> a
     private static URL url(String name, Path directory) {
         Path path = directory.resolve(name).toAbsolutePath().normalize();
         if (!Files.exists(path)) {
-            throw new UsageException("the jar '" + name + "' does not exist");
+            throw new UsageException("the jar '" + name + "' does not exist"
+                    + (name.endsWith(".jar")
+                            ? ""
+                            : ". " + OPTION + " loads your own algorithms from a jar, as in " + OPTION
+                                    + " my.jar. It does not choose among algorithms"));
         } else if (!Files.isDirectory(path)) {
             try (JarFile jar = new JarFile(path.toFile())) {
                 jar.getManifest();

@@ -28,7 +28,8 @@ public final class LiveCommand {
                 .group(
                         words,
                         "Runs clients and peers on real sockets, with other programs.",
-                        "name an algorithm, or 'run'. For example:",
+                        () -> "name a command: run, " + names(console, LiveModeDefinition.Command.LIVE)
+                                + ". For example:",
                         console.call().with("live", "run", "bully-leader-crash"));
     }
 
@@ -37,8 +38,12 @@ public final class LiveCommand {
                 .group(
                         words,
                         "Runs a server on real sockets, until Ctrl-C or --for.",
-                        "name a server. For example:",
+                        () -> "name a server: " + names(console, LiveModeDefinition.Command.SERVE) + ". For example:",
                         console.call().with("serve", "gcd"));
+    }
+
+    private static String names(Console console, LiveModeDefinition.Command command) {
+        return of(console, command, Subcommands.ALL, new Subcommands()).names();
     }
 
     /** Replaces {@code serve LAB} by the command of the lab's server, unless an algorithm has a server of that name. */

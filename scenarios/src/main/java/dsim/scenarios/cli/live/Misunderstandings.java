@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  */
 final class Misunderstandings implements TraceSink {
 
+    private static final int WELL_KNOWN_PORTS = 1024;
     private static final int REPORTS_MAX = 1000;
     private static final int UNDERSTOOD_MAX = 10_000;
     private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -243,7 +244,9 @@ final class Misunderstandings implements TraceSink {
         return NetworkAdvice.onFirewall(host.contacts())
                 .or(() -> causeInConversations(hasGivenUp))
                 .or(() -> understood.isEmpty() ? causeOfSilence() : Optional.empty())
-                .or(this::adviceOnDialects);
+                .or(() -> wereDatagramsUnanswered()
+                        ? network.firstReceiver().flatMap(this::adviceOnUnanswered)
+                        : Optional.empty());
     }
 
     private Optional<String> causeOfSilence() {
@@ -254,13 +257,18 @@ final class Misunderstandings implements TraceSink {
         return ofNetwork;
     }
 
-    private Optional<String> adviceOnDialects() {
-        if (!wereDatagramsUnanswered()) {
+    /** A server at a well-known port speaks the protocol of that port, so another dialect would not help. */
+    private Optional<String> adviceOnUnanswered(Address server) {
+        String port = "UDP port " + server.port();
+        boolean isWellKnown = server.port() < WELL_KNOWN_PORTS;
+        if (alternatives.dialects().isPresent() && !isWellKnown) {
+            return Optional.of("If the server is running, and no firewall drops " + port + ", try another "
+                    + alternatives.dialects().get());
+        } else if (ThisMachine.has(server) && !isWellKnown) {
             return Optional.empty();
         }
-        return alternatives
-                .dialects()
-                .map(option -> "If the server is running, and no firewall drops UDP, try another " + option);
+        return Optional.of("The request was sent. If the server is running, a firewall probably blocks " + port
+                + ", so try another network");
     }
 
     private Optional<String> causeInConversations(boolean hasGivenUp) {

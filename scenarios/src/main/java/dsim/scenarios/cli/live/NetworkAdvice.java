@@ -2,12 +2,15 @@ package dsim.scenarios.cli.live;
 
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
+import dsim.actor.Address;
 import dsim.actor.DisconnectCause;
 import dsim.actor.DisconnectReason;
 import dsim.live.control.Contacts;
 import dsim.network.DropReason;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,21 +25,50 @@ final class NetworkAdvice implements TraceSink {
     /** So many machines are hardly all down. */
     private static final int BLOCKED_ADDRESSES_MIN = 10;
 
-    private Optional<String> onDatagrams = Optional.empty();
+    private static final int RECEIVERS_MAX = 1000;
+
+    /** For each other program, the number of messages to it that have left this machine. */
+    private final Map<Address, Long> sent = new LinkedHashMap<>();
+
+    private Optional<String> onUnsentDatagrams = Optional.empty();
+    private boolean hasOversize;
 
     @Override
     public void on(TraceEvent event) {
-        if (event.kind() != TraceEvent.Kind.DROP) {
-            return;
-        } else if (event.reason().equals(DropReason.CUT.toString())) {
-            onDatagrams = Optional.of(DisconnectCause.Kind.NO_ROUTE.advice());
-        } else if (event.reason().equals(DropReason.OVERSIZE.toString())) {
-            onDatagrams = Optional.of(
-                    "A message was too large. A UDP datagram holds at most 65,507 bytes over IPv4, so send less");
-        } else if (event.reason().equals(DropReason.NO_SUCH_NODE.toString())
-                && event.peer().port() != 0) {
-            onDatagrams = Optional.of(UNKNOWN_NAME);
+        Address peer = event.peer();
+        if (event.kind() == TraceEvent.Kind.SEND && isOtherProgram(peer) && sent.size() < RECEIVERS_MAX) {
+            sent.merge(peer, 1L, Long::sum);
+        } else if (event.kind() == TraceEvent.Kind.DROP) {
+            sent.computeIfPresent(peer, (same, count) -> count - 1);
+            if (event.reason().equals(DropReason.CUT.toString())) {
+                onUnsentDatagrams = Optional.of(DisconnectCause.Kind.NO_ROUTE.advice());
+            } else if (event.reason().equals(DropReason.NO_SUCH_NODE.toString()) && peer.port() != 0) {
+                onUnsentDatagrams = Optional.of(UNKNOWN_NAME);
+            }
+            hasOversize |= event.reason().equals(DropReason.OVERSIZE.toString());
         }
+    }
+
+    /** Events name the nodes of the run by their names, and other programs by their whole address. */
+    private static boolean isOtherProgram(Address peer) {
+        return peer.host().contains(":");
+    }
+
+    /** The first address to which a message has left this machine. */
+    Optional<Address> firstReceiver() {
+        return sent.entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .map(each -> Address.parse(each.getKey().host()))
+                .findFirst();
+    }
+
+    /** If one address of a name had a route, it does not matter that its IPv6 addresses had none. */
+    private Optional<String> onDatagrams() {
+        if (hasOversize) {
+            return Optional.of(
+                    "A message was too large. A UDP datagram holds at most 65,507 bytes over IPv4, so send less");
+        }
+        return firstReceiver().isPresent() ? Optional.empty() : onUnsentDatagrams;
     }
 
     /** The advice if no connection has opened, although many addresses with the same port had a route. */
@@ -62,7 +94,7 @@ final class NetworkAdvice implements TraceSink {
      */
     Optional<String> of(Contacts contacts) {
         if (contacts.failed().isEmpty()) {
-            return onDatagrams;
+            return onDatagrams();
         }
         boolean hadRoute = contacts.failed().entrySet().stream()
                 .anyMatch(each -> each.getValue() != DisconnectReason.UNRESOLVED

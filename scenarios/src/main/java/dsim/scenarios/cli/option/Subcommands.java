@@ -41,6 +41,11 @@ public final class Subcommands {
         return this;
     }
 
+    /** The names of the subcommands, separated by commas. */
+    public String names() {
+        return String.join(", ", makers.keySet());
+    }
+
     /** Whether the arguments name one of these subcommands, or need none. */
     public boolean areEnoughFor(ImmutableList<String> words) {
         return words.isEmpty() || makers.containsKey(words.get(0));
@@ -74,21 +79,23 @@ public final class Subcommands {
      * @param question the error if no subcommand is named
      */
     public CommandLine group(
-            ImmutableList<String> words, String description, String question, dsim.document.Command... examples) {
+            ImmutableList<String> words,
+            String description,
+            Supplier<String> question,
+            dsim.document.Command... examples) {
         CommandLine line = below(
-                new Group(new UsageException(
-                        question, Stream.of(examples).map(Object::toString).collect(ImmutableList.toImmutableList()))),
+                new Group(question, Stream.of(examples).map(Object::toString).collect(ImmutableList.toImmutableList())),
                 words);
         line.getCommandSpec().usageMessage().description(description);
         return line;
     }
 
     @Command(mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND", commandListHeading = "%nCommands:%n")
-    private record Group(UsageException missing) implements Runnable {
+    private record Group(Supplier<String> question, ImmutableList<String> examples) implements Runnable {
 
         @Override
         public void run() {
-            throw missing;
+            throw new UsageException(question.get(), examples);
         }
     }
 }

@@ -128,20 +128,26 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
             case RESTART -> TargetType.TARGET.as(nodes -> new Fault.Restart(nodes, true));
             case PAUSE -> TargetType.TARGET.as(Fault.Pause::new);
             case CUT ->
-                onLinks(ImmutableList.of(), (links, v) -> new Fault.Cut(links.from(), links.to(), links.bothWays()));
+                onLinks(
+                        "",
+                        ImmutableList.of(),
+                        (links, v) -> new Fault.Cut(links.from(), links.to(), links.bothWays()));
             case PARTITION -> new PartitionType();
             case HEAL -> ValueTypes.oneOf(ImmutableMap.of(Scope.ALL, Scope.ALL)).as(all -> new Fault.Heal());
             case LOSS ->
                 onLinks(
+                        ", p: 50%",
                         ImmutableList.of(P),
                         (links, v) -> new Fault.Lose(links.from(), links.to(), links.bothWays(), v.get(P)));
-            case SLOW -> onLinks(ImmutableList.of(FACTOR, BY), FaultsFormat::slowdown);
+            case SLOW -> onLinks(", by: 100ms", ImmutableList.of(FACTOR, BY), FaultsFormat::slowdown);
             case DUPLICATE ->
                 onLinks(
+                        ", p: 10%",
                         ImmutableList.of(P),
                         (links, v) -> new Fault.Duplicate(links.from(), links.to(), links.bothWays(), v.get(P)));
             case REORDER ->
                 onLinks(
+                        ", by: 200ms",
                         ImmutableList.of(HELD_SHARE, HELD_FOR),
                         (links, v) -> new Fault.Reorder(
                                 links.from(), links.to(), links.bothWays(), v.get(HELD_SHARE), v.get(HELD_FOR)));
@@ -159,11 +165,12 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
         };
     }
 
+    /** The format of a fault of links. Its example continues with {@code exampleOfMore} after the nodes. */
     private static ValueType<Fault> onLinks(
-            ImmutableList<Parameter<?>> more, BiFunction<Route<Target>, Values, Fault> maker) {
+            String exampleOfMore, ImmutableList<Parameter<?>> more, BiFunction<Route<Target>, Values, Fault> maker) {
         Route.Keys<Target> route = new Route.Keys<>(TargetType.TARGET);
         return RecordType.checked(
-                "a mapping such as {from: p1, to: p2}",
+                "a mapping such as {from: p1, to: p2" + exampleOfMore + "}",
                 new Parameters(route.parameters()).and(more),
                 (values, mapping, scope) -> route.of(values, mapping, scope)
                         .flatMap(links -> isOne(links.from()) && links.from().equals(links.to())

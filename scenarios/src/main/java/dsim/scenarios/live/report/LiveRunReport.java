@@ -110,11 +110,13 @@ public final class LiveRunReport {
                 .diagram(diagram)
                 .wallMillis(wallMillis)
                 .document();
-        // Unlike the report of a run, a command's own report has no seed in its title.
-        Fact seed = new Fact("", "seed", result.run().scenario().seed().toString());
-        Document report = own.map(
-                        it -> world == RunReport.World.LIVE ? it.with(Facts.topLevel(seed)) : withRun(it, ofRun))
+        Document report = own.map(it -> world == RunReport.World.LIVE ? it : withRun(it, ofRun))
                 .orElse(ofRun);
+        if (!hasUsersChecks) {
+            // The seed of a command is random and long, so only the whole report shows it.
+            report = report.with(Facts.topLevel(
+                    new Fact("", "seed", result.run().scenario().seed().toString())));
+        }
         report = plan.namingLeftOutFaults(report, result.run().scenario());
         if (result.isolation().isPresent() && !isTruncated) {
             // A failure replaces the answer, but the counts and the lost requests of an isolated process still matter.
@@ -145,6 +147,9 @@ public final class LiveRunReport {
         RunReport report = new RunReport(isTruncated ? UntestedChecks.ofBeginning(run) : run)
                 .in(world)
                 .unreachable(failure());
+        if (!hasUsersChecks) {
+            report.withoutSeedInTitle();
+        }
         inputs().describeIn(report);
         if (!changes.unchecked().isEmpty()) {
             report.fact(new Fact(

@@ -42,6 +42,7 @@ public final class RunReport {
     private World world = World.SIMULATED;
 
     private boolean areOverridesKnown = true;
+    private boolean hasSeedInTitle = true;
     private Optional<String> unreachable = Optional.empty();
     private Optional<Long> wallMillis = Optional.empty();
     private ImmutableList<Fact> overrides = ImmutableList.of();
@@ -81,6 +82,12 @@ public final class RunReport {
     /** Sets where the run took place. */
     public RunReport in(World place) {
         world = place;
+        return this;
+    }
+
+    /** Leaves the seed out of the title. */
+    public RunReport withoutSeedInTitle() {
+        hasSeedInTitle = false;
         return this;
     }
 
@@ -290,7 +297,8 @@ public final class RunReport {
 
     private String title() {
         int nodes = scenario.groups().stream().mapToInt(group -> group.size()).sum();
-        return world.mark + scenario.name() + ", seed " + scenario.seed().text() + ": " + Numbers.counted(nodes, "node")
+        return world.mark + scenario.name()
+                + (hasSeedInTitle ? ", seed " + scenario.seed().text() : "") + ": " + Numbers.counted(nodes, "node")
                 + ", " + RunText.time(result.virtualNanos()) + " of " + world.time + " time";
     }
 
