@@ -8,6 +8,7 @@ import dsim.document.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -53,7 +54,7 @@ public final class Rounding {
             int decimals = Integer.MIN_VALUE;
             int shortPrices = 0;
             for (Multiset.Entry<Digits> entry : prices.entrySet()) {
-                Digits length = entry.getElement();
+                Digits length = Objects.requireNonNull(entry.getElement());
                 significant = Math.max(significant, length.significant());
                 decimals = Math.max(decimals, length.decimals());
                 shortPrices += length.decimals() < 3 ? entry.getCount() : 0;
