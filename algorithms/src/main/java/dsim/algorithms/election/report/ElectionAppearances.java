@@ -1,7 +1,6 @@
 package dsim.algorithms.election.report;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
@@ -16,10 +15,10 @@ import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
     private final Set<Address> members = new HashSet<>();
     private final Set<Address> electing = new HashSet<>();
     /** The running leaders, in the order in which they began to lead. */
-    private final Set<Address> bySeniority = new LinkedHashSet<>();
+    private final List<Address> bySeniority = new ArrayList<>();
 
     private IdOrder order = IdOrder.LARGEST;
 
@@ -112,7 +111,9 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
         int live = leadership.live();
         leadership.on(event);
         bySeniority.retainAll(leadership.holders());
-        bySeniority.addAll(leadership.holders());
+        leadership.holders().stream()
+                .filter(holder -> !bySeniority.contains(holder))
+                .forEach(bySeniority::add);
         Map<Address, Appearance> changed = new LinkedHashMap<>();
         if (live != leadership.live() || !leaders.equals(leadership.holders())) {
             leadership.statuses().forEach(member -> changed.put(member.node(), of(member)));
@@ -183,9 +184,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
             return labelled.apply("was leading");
         } else if (leadership.holders().size() > 1) {
             Appearance rival = labelled.apply("one of " + leadership.holders().size() + " leaders");
-            return member.node().equals(Iterables.getFirst(bySeniority, member.node()))
-                    ? rival
-                    : rival.wrong("began to lead beside another leader");
+            return bySeniority.indexOf(member.node()) > 0 ? rival.wrong("began to lead beside another leader") : rival;
         }
         return highestAbove(member.self())
                 .map(other -> labelled.apply("leader, but " + other.node().host() + " outranks it")

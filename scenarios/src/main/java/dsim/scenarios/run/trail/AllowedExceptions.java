@@ -26,7 +26,7 @@ public final class AllowedExceptions implements StateSink {
 
     /** The errors of connections in Python and Java. Correct programs raise them too, whenever a peer is down. */
     private static final Pattern OF_CONNECTION = Pattern.compile(
-            "[\\w.]*(Connect|BrokenPipe|Socket|EOF|[Tt]imeout|NoRouteToHost)|OSError: \\[Errno (101|107|113)]");
+            "[\\w.]*(Connect|BrokenPipe|Socket|EOF|[Tt]imeout|NoRouteToHost)|OSError: \\[Errno (101|107|113)\\]");
 
     private final ImmutableSet<Address> allowed;
     private Optional<String> firstOfConnection = Optional.empty();

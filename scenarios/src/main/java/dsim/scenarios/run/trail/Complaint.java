@@ -131,7 +131,8 @@ final class Complaint {
         for (Step step : recorded) {
             if (!step.node().equals(node) || step.atNanos() <= failure.atNanos()) {
                 continue;
-            } else if (step.is(Kind.SEND) || step.is(Kind.CRASH)) {
+            }
+            if (step.is(Kind.SEND) || step.is(Kind.CRASH)) {
                 break;
             } else if (step.is(Kind.DISCONNECT) && ending.isEmpty()) {
                 disconnection = Optional.of(step);
