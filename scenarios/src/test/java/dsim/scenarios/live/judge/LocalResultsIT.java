@@ -55,7 +55,7 @@ class LocalResultsIT {
         uppercase-datagram-lost --answer-within 5min | server | lucky,unlucky | (?s)Answered.*Answered | unlucky got the answer 'FIRST' | server has answered 4 requests
         cristian-lab --answer-within 5min --every 1h | server | phone | Corrected | phone has corrected its clock by -1[12][90][.] | server has not changed its clock. It has answered 16 requests
         arbitrage-bellman-ford | feed | detector | CycleFound | detector found the profitable cycle USD → EUR → GBP → USD | feed has published 6 quotes
-        gcd-greetings --answer-within 5min --gcd-within 5min | g,m1,m2,late,silent,dead | client | (?s)(MemberAnswered.*){4} | client got a list of 5 members.*Happy to meet you | m1 has answered . greeting
+        gcd-greetings --answer-within 5min --gcd-within 5min | g,m1,m2,late,silent,dead | client | (?s)^(?=.*MemberUnreachable)(.*?MemberAnswered){3} | client got a list of 5 members.*Happy to meet you | m1 has answered . greeting
         gossip-lab --nodes 2 --answer-within 5min --liveness-every never | seed1,seed2,seed3,peer1 | peer2 | (?s)^(?=.*NeighboursAdded).*Joined | peer2 has 1 neighbour: peer1 | seed. lists . peer
         chord-lab --nodes 2 --stabilise-every 50ms..100ms | n1 | n2 | Linked.{1,40}predecessor=Optional.[0-9] | n2 has the id [0-9]+, the successor n1 and the predecessor n1 | n1 has the id
         files.yaml | server | client | observes Completed | client has ([0-9]+) of \\1 pieces | server .* downloaded 0 pieces and uploaded 2,097,152 bytes
