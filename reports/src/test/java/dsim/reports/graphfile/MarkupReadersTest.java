@@ -90,6 +90,7 @@ class MarkupReadersTest {
             GRAPHML | <graphml>~<graph>~</graphml> | line 3
             GRAPHML | <!DOCTYPE graphml [<!ENTITY a 'b'>]><graphml/> | DOCTYPE
             GML     | graph [~node [ id 1 label "a ]~] | line 2
+            GML     | graph [ edge [ source 1 target 2 ]~edge [ source 1 ]~] | line 2
             GML     | graph [ edge [ source 1 target 2 ] ]~edge [ source 1 target 3 ] ] | line 2
             GML     | graph [~node [ id 1 ]~~= ] | line 4
             DOT     | graph {~a -- b~c -- "d~} | line 3
