@@ -15,7 +15,8 @@ import runpy
 import sys
 import traceback
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from importlib.util import source_from_cache
 from typing import Any, BinaryIO, NamedTuple, NoReturn
 
 TEXT_MAX = 2000
@@ -136,7 +137,9 @@ class _Inputs:
     def _on_path(self, given: Any) -> None:
         if isinstance(given, (str, bytes, os.PathLike)):
             path = os.path.abspath(os.fsdecode(given))
-            is_installed = "-packages" + os.sep in path or path.endswith(".pyc")
+            with suppress(ValueError):  # cached bytecode stands for its source, which Python then does not open
+                path = source_from_cache(path) if path.endswith(".pyc") else path
+            is_installed = "-packages" + os.sep in path
             if not is_installed and not os.path.join(path, "").startswith(self._ignored):
                 self.found.add(path)
 

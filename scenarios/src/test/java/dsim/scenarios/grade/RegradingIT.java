@@ -83,6 +83,30 @@ class RegradingIT {
         assertThat(again.err().contains("reused")).isEqualTo(isReused);
     }
 
+    /** Python opens only the cached bytecode of a module that has been imported before. */
+    @ParameterizedTest
+    @CsvSource({"answers.py, true", "p/answers.py, false"})
+    void followsAModuleWithCachedBytecode(String module, boolean isReused) throws IOException, InterruptedException {
+        lab.write("judge.py", """
+            import sys
+            def check(run):
+                sys.path.append(run.nodes[0])
+                import answers
+                assert run.lines[0].text == answers.ANSWER, 'wrong'
+            """);
+        lab.write(module, "ANSWER = 'unknown'");
+        Process compiler = new ProcessBuilder("python3", "-m", "py_compile", module)
+                .directory(lab.directory().toFile())
+                .start();
+        assertThat(compiler.waitFor()).isZero();
+        lab.dsim(GRADE).assertSays(1);
+        assertThat(lab.dsim(GRADE).err().contains("reused")).isEqualTo(isReused);
+
+        lab.write(module, "ANSWER = '42'");
+
+        lab.dsim(GRADE).assertSays(0);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"height", "Height", "HEIGHT", "expect[0].finally.cells.Height"})
     void ignoresTheCaseOfHeadings(String heading) throws IOException {
