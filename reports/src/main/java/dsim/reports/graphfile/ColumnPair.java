@@ -74,11 +74,11 @@ final class ColumnPair {
         return left.isKey() || right.isKey();
     }
 
-    private boolean hasNames() {
+    boolean hasNames() {
         return !left.isNumeric() && !right.isNumeric();
     }
 
-    private int fewestValues() {
+    int fewestValues() {
         return Math.min(left.distinct(), right.distinct());
     }
 
@@ -130,8 +130,26 @@ final class ColumnPair {
         return hasSameNodes() && isPlausible();
     }
 
-    private boolean mayBeTree() {
+    /**
+     * Whether the columns could link the same nodes, however weak the signs are. Weights in the range of the nodes
+     * often form both loops and repeated edges.
+     */
+    boolean mayBeGraph() {
+        boolean looksRandom = loops > 0 && equalPairs(left.beside(right)) > 0;
+        return (mayBeTree() && !common.isEmpty()) || (hasSameNodes() && evidence > 0 && !looksRandom);
+    }
+
+    /** Whether a column of weights could show the same signs. Loops count as a weak sign against a graph. */
+    boolean mayBeChance() {
+        return evidence - (loops > 0 ? 1 : 0) < PLAUSIBLE;
+    }
+
+    boolean mayBeTree() {
         return loops == 0 && distinct() == left.cells.size() + 1;
+    }
+
+    boolean hasOneWeakSignAtMost() {
+        return evidence <= 1;
     }
 
     boolean isPlausible() {

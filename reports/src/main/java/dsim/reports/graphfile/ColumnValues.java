@@ -67,6 +67,11 @@ final class ColumnValues {
         return distinct() == cells.size();
     }
 
+    /** Whether the title and the values suggest that the column numbers the rows. */
+    boolean isRowId() {
+        return isKey() && Cells.key(name).matches(".*(id|index|nr|no|number)");
+    }
+
     boolean namesParents() {
         return Cells.key(name).startsWith("parent");
     }

@@ -46,11 +46,11 @@ class FurtherColumnsLawTest {
         assertTrue(refusedAmong(160, false) < 40);
     }
 
-    /** The sides share no node, so a table is read only if no further column could contain nodes. */
+    /** The sides share no node, so most tables that do not begin with them are refused. */
     @Tag("proof")
     @Test
     void neverReadsAnotherBipartiteGraph() {
-        assertTrue(refusedAmong(160, true) < 160);
+        assertTrue(refusedAmong(160, true) < 120);
     }
 
     @ParameterizedTest
@@ -60,8 +60,7 @@ class FurtherColumnsLawTest {
         List<Edge> withLoops = Stream.generate(() -> new Edge(popular(200, random), popular(200, random)))
                 .limit(900)
                 .toList();
-        List<Edge> plain = graph(random);
-        for (List<Edge> edges : List.of(plain, withLoops, bipartite(random), sidesFromOne(random))) {
+        for (List<Edge> edges : List.of(graph(random), withLoops, bipartite(random), sidesFromOne(random))) {
             String table = edges.stream()
                     .map(edge -> edge.source() + " " + edge.target() + " " + (1 + random.nextInt(heaviest)))
                     .collect(Collectors.joining("\n"));
@@ -69,7 +68,7 @@ class FurtherColumnsLawTest {
 
             assertEquals(
                     degreesIn(read(withoutWeights).tally()),
-                    degreesIn((edges.equals(plain) ? read(table) : readOrName(table)).tally()));
+                    degreesIn(read(table).tally()));
         }
     }
 
@@ -90,6 +89,25 @@ class FurtherColumnsLawTest {
                     .collect(Collectors.joining("\n", header, ""));
 
             assertEquals(degreesOf(edges), degreesIn(readOrName(table, "1", "3").tally()), "seed " + seed);
+        }
+    }
+
+    /** Shuffled names hide the order in which the graph grew, and two nodes link to themselves. */
+    @Test
+    void takesNoDelaysForTheNodesOfAGraphWithLoops() {
+        for (int seed = 1; seed <= 60; seed++) {
+            Random random = new Random(seed * 1_000_003L);
+            List<Edge> grown = graph(random);
+            int nodes = grown.stream().mapToInt(Edge::source).max().orElseThrow();
+            List<Integer> names =
+                    new ArrayList<>(IntStream.rangeClosed(1, nodes).boxed().toList());
+            Collections.shuffle(names, random);
+            String table = Stream.concat(grown.stream(), Stream.of(new Edge(3, 3), new Edge(9, 9)))
+                    .map(edge -> names.get(edge.source() - 1) + " " + (1 + random.nextInt(nodes)) + " "
+                            + names.get(edge.target() - 1))
+                    .collect(Collectors.joining("\n"));
+
+            assertEquals(degreesOf(grown), degreesIn(readOrName(table, "1", "3").tally()), "seed " + seed);
         }
     }
 
@@ -119,7 +137,7 @@ class FurtherColumnsLawTest {
     private static void assertReadsFirstColumns(String table) {
         String ends = table.replaceAll("(?m)^(\\w+,\\w+),.*", "$1");
 
-        assertEquals(degreesIn(read(ends).tally()), degreesIn(readOrName(table).tally()));
+        assertEquals(degreesIn(read(ends).tally()), degreesIn(read(table).tally()));
     }
 
     @Test
@@ -138,7 +156,7 @@ class FurtherColumnsLawTest {
                                     + edges.get(row).target() + " " + number.apply(row))
                             .collect(Collectors.joining("\n"));
 
-                    assertEquals(degreesOf(edges), degreesIn(readOrName(table).tally()), "seed " + seed);
+                    assertEquals(degreesOf(edges), degreesIn(read(table).tally()), "seed " + seed);
                 }
             }
         }
@@ -165,8 +183,7 @@ class FurtherColumnsLawTest {
             }
 
             assertEquals(
-                    degreesOf(edges),
-                    degreesIn(readOrName(String.join("\n", rows)).tally()));
+                    degreesOf(edges), degreesIn(read(String.join("\n", rows)).tally()));
         }
     }
 
@@ -174,8 +191,7 @@ class FurtherColumnsLawTest {
     @CsvSource({"child parent ms, C P W", "id parent_id ms, C P W", "node via ms, C P W", "'', C P W 70W"})
     void readsATreeThatIsNumberedLevelByLevel(String header, String layout) {
         assertEquals(
-                degreesOf(levels()),
-                degreesIn(readOrName(header + levelsAs(layout)).tally()));
+                degreesOf(levels()), degreesIn(read(header + levelsAs(layout)).tally()));
     }
 
     /** By their values, the rows of such a tree equal the numbered rows of a sorted bipartite list. */
@@ -254,8 +270,11 @@ class FurtherColumnsLawTest {
     }
 
     @Test
-    void refusesAShortListInWhichNoColumnsShareNodes() {
-        assertThrows(AmbiguousEndsException.class, () -> read("1 7 road\n1 8 rail\n2 7 air\n2 8 road\n3 7 rail"));
+    void readsAShortListWithLabelsAndWarns() {
+        GraphDegrees read = read("1 7 road\n1 8 rail\n2 7 air\n2 8 road\n3 7 rail");
+
+        assertEquals(ImmutableMultiset.of(1, 2, 2, 2, 3), degreesIn(read.tally()));
+        assertTrue(read.doubt().isPresent());
     }
 
     @Test
@@ -319,11 +338,7 @@ class FurtherColumnsLawTest {
                 .toList();
     }
 
-    /** Reads a table, and names its first two columns if it is refused. */
-    private static GraphDegrees readOrName(String table) {
-        return readOrName(table, "1", "2");
-    }
-
+    /** Reads a table, and names its columns of nodes if it is refused. */
     private static GraphDegrees readOrName(String table, String source, String target) {
         try {
             return read(table);

@@ -1,7 +1,6 @@
 package dsim.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.ObjectArrays;
 import dsim.scenarios.cli.console.ExitCode;
@@ -93,31 +92,37 @@ class EdgeColumnsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "id,boss,weight | N,V | ,W",
-                "row,col,value | N,V | ,W",
-                "id,parent_id,age | N,W | ,U",
-                "id,parent,age | N,V | ,W",
-                "node,neighbour,sent,received | N,V | ,U,U",
-                "employee,boss,weight | N,V | ,W",
-                "new,old,start,end | N,V | ,T,T",
-                "step,next,a,b | U,V | ,W,W",
-                "client,server,sent,received | cN,sV | ,W,W",
-                "u,v,w | U,V | ,R",
-                "peer,neighbour,latency | pU,pV | ,W",
-                "user,item,rating,time | U,iV | ,R,T",
-                "a,b,weight | U,V | ,W",
-                "gene1,gene2,score | U,V | ,0.W",
-                "source,target,cost | U,V | ,W",
-                "'' | U V | ' W'",
-                "'' | U V | ' W T'",
-                "actor,film,start,end | aU,pV | ,T,T",
+                "'' | N V | ' W' | true",
+                "id,boss,weight | N,V | ,W | false",
+                "client,server,src_port,dst_port | cU,sV | ,K,80 | true",
+                "row,col,value | N,V | ,W | false",
+                "author,forum,id,parent_id | aU,fW | ,N,V | true",
+                "id,parent_id,age | N,W | ,U | false",
+                "id,parent,age | N,V | ,W | false",
+                "node,neighbour,sent,received | N,V | ,U,U | false",
+                "employee,boss,weight | N,V | ,W | false",
+                "new,old,start,end | N,V | ,T,T | false",
+                "'' | U 900V | ' W' | true",
+                "author,paper,cites,reads | aU,pV | ,W,W | true",
+                "step,next,a,b | U,V | ,W,W | false",
+                "client,server,sent,received | cN,sV | ,W,W | false",
+                "u,v,w | U,V | ,R | false",
+                "peer,neighbour,latency | pU,pV | ,W | false",
+                "user,item,rating,time | U,iV | ,R,T | false",
+                "a,b,weight | U,V | ,W | false",
+                "gene1,gene2,score | U,V | ,0.W | false",
+                "source,target,cost | U,V | ,W | false",
+                "'' | U V | ' W' | false",
+                "'' | U V | ' W T' | false",
+                "actor,film,start,end | aU,pV | ,T,T | false",
             })
-    void readsTreesAndBipartiteAndWeightedGraphs(String header, String ends, String attributes) throws IOException {
+    void readsTreesAndBipartiteAndWeightedGraphs(String header, String ends, String attributes, boolean warns)
+            throws IOException {
         Shell.Said said = measure(header, ends + attributes);
 
         assertEquals(fit(measure("", ends)).get("alpha"), fit(said).get("alpha"));
-        assertFalse(said.out().contains("--column"), said.out());
-        assertFalse(said.err().contains("--column"), said.err());
+        assertEquals(warns, said.out().contains("--column"), said.out());
+        assertEquals(warns, said.err().contains("--column"), said.err());
     }
 
     @Test
@@ -139,11 +144,6 @@ class EdgeColumnsTest {
             value = {
                 "id,parent_id,sender,receiver | N,V,pU,pW | sender,receiver",
                 "id,left,right | N,U,900V | left,right",
-                "'' | N V W | 1,2",
-                "'' | U 900V W | 1,2",
-                "client,server,src_port,dst_port | cU,sV,K,80 | client,server",
-                "author,forum,id,parent_id | aU,fW,N,V | author,forum",
-                "author,paper,cites,reads | aU,pV,W,W | author,paper",
                 "round,player,score | N,V,W | round,player",
                 "round,sender | W,U | round,sender",
                 "key,user,item | eN,uU,iV | user,item",
