@@ -135,11 +135,9 @@ class ExchangeLessonTest {
 
         JsonObject report = json("live arbitrage --offline t.csv");
 
-        for (JsonObject owner : List.of(report, report.getArray("opportunities").getObject(0))) {
-            JsonObject purchase = owner.getArray("steps").getObject(0);
-            assertEquals("USD/EUR", purchase.get("market"));
-            assertEquals(1 / 1.1, purchase.getDouble("price"));
-        }
+        JsonObject purchase = report.getArray("steps").getObject(0);
+        assertEquals("USD/EUR", purchase.get("market"));
+        assertEquals(1 / 1.1, purchase.getDouble("price"));
     }
 
     @Test

@@ -219,11 +219,11 @@ class ExchangeIT {
             bookTicker(client, "币安USDT", 2500, 2501);
             bookTicker(client, "币安BTC", 0.052, 0.0521);
 
-            JsonObject found =
-                    finish(run, "CycleFound", 0).getArray("opportunities").getObject(0);
+            JsonObject report = finish(run, "CycleFound", 0);
+            JsonObject found = report.getArray("opportunities").getObject(0);
 
             assertEquals(GAIN * Math.pow(0.999, 3), found.getDouble("factor"), 1e-12);
-            assertEquals("币安/USDT", found.getArray("steps").getObject(1).get("market"));
+            assertEquals("币安/USDT", report.getArray("steps").getObject(1).get("market"));
         }
     }
 
