@@ -16,6 +16,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.run.seeds.RunOutcome;
 import dsim.scenarios.run.text.RunText;
+import dsim.scenarios.run.trail.AllowedExceptions;
 import dsim.scenarios.run.trail.EarlyExits;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
@@ -129,7 +130,11 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
                 .map(verdict -> "'" + verdict.name() + "' was not tested: " + RunText.explanation(verdict));
         String reason = Stream.concat(untested, idleFaults(vacuous)).findFirst().orElse("a watch rule matched no line");
         return String.join(
-                " ", Iterables.concat(EarlyExits.in(vacuous.sections()).sentences(), List.of(reason)));
+                " ",
+                Iterables.concat(
+                        EarlyExits.in(vacuous.sections()).sentences(),
+                        AllowedExceptions.in(vacuous.sections()).sentences(),
+                        List.of(reason)));
     }
 
     /** A clause on each planned fault that should have had an effect, and had none. */

@@ -69,6 +69,7 @@ class NamedCausesIT {
         String grade = "grade s.yaml class --seeds 1..1 --jobs 1 ";
         List<String> answers = List.of(
                 lab().dsim("run s.yaml --brief").out(),
+                lab().dsim("hunt s.yaml --seeds 1..1 --jobs 1 --brief").out(),
                 lab().dsim(grade + "--brief").out(),
                 lab().dsim(grade + "--csv -").out());
 
