@@ -137,7 +137,7 @@ class PythonProcessIT {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         while True: pass                                 | 0 | a: a.py:2: busy loop
         while time.monotonic() < 1009: time.time() % 1 < 0.8 or time.sleep(0.2) | 0 | a.py:2: busy loop: it polls
-        sys.exit('usage')                                | 0 | exited with status 1; its last line was 'usage'
+        sys.exit('usage')                                | 5 | exited with status 1; its last line was 'usage'
         print(os.system('ping -c 1 localhost'))          | 0 | a: 0
         threading.Thread(target=lambda: 1 / 0).start()   | 1 | ZeroDivisionError: division by zero at a.py:2
         print(                                           | 1 | a raised SyntaxError
