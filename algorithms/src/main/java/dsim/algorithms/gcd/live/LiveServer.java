@@ -13,7 +13,8 @@ public record LiveServer(
         int bots,
 
         @Param(
-                value = "which identity wins among the bots; with a named dialect, the largest by default",
+                value = "which identity wins among the bots; without this option, they elect the largest (the most"
+                        + " days) if you name a dialect, or if the GCD demands BEGIN or HOWDY",
                 byDefault = "smallest")
         IdOrder order,
 

@@ -17,7 +17,11 @@ public record GcdBullyConfig(
         @Param(value = "GCD where the group meets", byDefault = "gcd")
         Address gcd,
 
-        @Param(value = "which identity wins", byDefault = "largest", shared = true)
+        @Param(
+                value = "which identity wins; without this option, a live run elects the largest (the most days) if you"
+                        + " name a dialect, or if the GCD demands BEGIN or HOWDY",
+                byDefault = "largest",
+                shared = true)
         IdOrder order,
 
         @Param(value = "longest round trip; a silent member counts as dead", byDefault = "2s", min = "1ns")
