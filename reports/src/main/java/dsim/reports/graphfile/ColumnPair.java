@@ -106,6 +106,11 @@ final class ColumnPair {
         return common.size() >= COMMON_MIN && common.size() >= COMMON_SHARE_MIN * distinct();
     }
 
+    /** Weights that share values with the nodes usually equal the node of their row now and then. */
+    boolean sharesValuesWithoutLoops() {
+        return loops == 0 && sharesValues();
+    }
+
     /** Whether the columns may form a sparse graph of names, in which only a few nodes occur on both sides. */
     boolean sharesRareNames() {
         return hasNames()

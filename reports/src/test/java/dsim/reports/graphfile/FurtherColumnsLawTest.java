@@ -92,6 +92,39 @@ class FurtherColumnsLawTest {
         }
     }
 
+    /** Each new peer makes two links. So few rows show no other sign of a graph than the shared names. */
+    @ParameterizedTest
+    @ValueSource(ints = {12, 20})
+    void takesNoDelaysForTheNodesOfASmallGraph(int peers) {
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed * 7919L + peers);
+            List<Integer> names =
+                    new ArrayList<>(IntStream.rangeClosed(1, peers).boxed().toList());
+            Collections.shuffle(names, random);
+            List<Integer> ends = new ArrayList<>(List.of(0));
+            List<Edge> edges = new ArrayList<>();
+            StringBuilder table = new StringBuilder("peer,delay,neighbour");
+            for (int peer = 1; peer < peers; peer++) {
+                int[] neighbours = IntStream.generate(() -> ends.get(random.nextInt(ends.size())))
+                        .distinct()
+                        .limit(Math.min(2, peer))
+                        .sorted()
+                        .toArray();
+                for (int neighbour : neighbours) {
+                    Collections.addAll(ends, peer, neighbour);
+                    Edge edge = new Edge(names.get(peer), names.get(neighbour));
+                    edges.add(edge);
+                    table.append("\n" + edge.source() + "," + (1 + random.nextInt(5000)) + "," + edge.target());
+                }
+            }
+
+            assertEquals(
+                    degreesOf(edges),
+                    degreesIn(readOrName(table.toString(), "1", "3").tally()),
+                    "seed " + seed);
+        }
+    }
+
     /** Shuffled names hide the order in which the graph grew, and two nodes link to themselves. */
     @Test
     void takesNoDelaysForTheNodesOfAGraphWithLoops() {
