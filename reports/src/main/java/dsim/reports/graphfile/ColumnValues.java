@@ -18,7 +18,7 @@ final class ColumnValues {
 
     private static final Pattern FRACTION = Pattern.compile("-?\\d*[.,]0*[1-9]\\d*([eE]-\\d+)?");
     private static final Pattern ATTRIBUTE = Pattern.compile(
-            "(weight|value|cost|count|amount|score|rating|capacity|distance|length|latency|duration|age|sent|received|time|timestamp|date|year|round)s?");
+            "(weight|value|cost|count|amount|score|rating|capacity|distance|length|latency|delay|rtt|duration|age|sent|received|time|timestamp|date|year|round)s?");
 
     /** A column with at most so many different values may contain labels or ratings. */
     static final int LABELS_MAX = 10;

@@ -94,8 +94,8 @@ class FurtherColumnsLawTest {
 
     /** Each new peer makes two links. So few rows show no other sign of a graph than the shared names. */
     @ParameterizedTest
-    @ValueSource(ints = {12, 20})
-    void takesNoDelaysForTheNodesOfASmallGraph(int peers) {
+    @CsvSource({"12, 5000, b", "20, 5000, b", "8, 10, delay", "12, 10, delay", "20, 10, rtt"})
+    void takesNoDelaysForTheNodesOfASmallGraph(int peers, int delayMax, String heading) {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed * 7919L + peers);
             List<Integer> names =
@@ -103,7 +103,7 @@ class FurtherColumnsLawTest {
             Collections.shuffle(names, random);
             List<Integer> ends = new ArrayList<>(List.of(0));
             List<Edge> edges = new ArrayList<>();
-            StringBuilder table = new StringBuilder("peer,delay,neighbour");
+            StringBuilder table = new StringBuilder("peer," + heading + ",neighbour");
             for (int peer = 1; peer < peers; peer++) {
                 int[] neighbours = IntStream.generate(() -> ends.get(random.nextInt(ends.size())))
                         .distinct()
@@ -114,7 +114,7 @@ class FurtherColumnsLawTest {
                     Collections.addAll(ends, peer, neighbour);
                     Edge edge = new Edge(names.get(peer), names.get(neighbour));
                     edges.add(edge);
-                    table.append("\n" + edge.source() + "," + (1 + random.nextInt(5000)) + "," + edge.target());
+                    table.append("\n" + edge.source() + "," + (1 + random.nextInt(delayMax)) + "," + edge.target());
                 }
             }
 
