@@ -158,7 +158,7 @@ class LiveBullyIT {
 
     /** In this dialect, a winner sends its announcement in two formats. */
     @Test
-    void namesEachReceiverAndItsSeedOnce() {
+    void namesEachReceiverButNoSeed() {
         Shell shell = Shell.in(directory);
         try (Running gcd = shell.start("serve", "gcd", "--port", "0", "--dialect", "f24");
                 Running other = shell.start(member(gcd.port(), "20,1234567", "--dialect", "f24"))) {
@@ -168,7 +168,7 @@ class LiveBullyIT {
                     "sends COORDINATOR",
                     member(gcd.port(), "300,3000000", "--dialect", "f24", "--seed", "987654321", "--brief"));
 
-            assertThat(said.out()).contains("sends COORDINATOR to 20/1234567\n").containsOnlyOnce("987654321");
+            assertThat(said.out()).contains("sends COORDINATOR to 20/1234567\n").doesNotContain("987654321");
         }
     }
 
