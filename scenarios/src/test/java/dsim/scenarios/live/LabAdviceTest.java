@@ -113,7 +113,8 @@ class LabAdviceTest {
         Scenario smallest = group(dialect, days, "smallest");
 
         assertEquals(
-                warnings, warningsOfStudent(group(dialect, days, "largest"), smallest).size());
+                warnings,
+                warningsOfStudent(group(dialect, days, "largest"), smallest).size());
         assertEquals(List.of(), warningsOfStudent(smallest, smallest));
     }
 

@@ -119,7 +119,7 @@ class LiveEndingsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "uppercase --answer-within 1h",
+                "uppercase --answer-within 1h --as-planned=false", // the planned loss makes a client wait
                 "gcd --gcd-within 1h",
                 "gcd --answer-within 1h --set nodes.silent.params.answers-after=11s"
             })

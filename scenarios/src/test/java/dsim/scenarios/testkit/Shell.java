@@ -94,6 +94,15 @@ public final class Shell {
         return new Said(exitCode, "", err.toString());
     }
 
+    /** Calls a command whose results go to a terminal with 100 columns and no colours. */
+    public Said runOnTerminal(String... args) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        Screen terminal = new Screen(true, ImmutableMap.of("COLUMNS", "100", "NO_COLOR", "1"));
+        int exitCode = InProcess.run(console(new PrintWriter(out), new PrintWriter(err), false, terminal), args);
+        return new Said(exitCode, out.toString(), err.toString());
+    }
+
     /** Starts a live command, which runs beside the test. */
     public Running start(String... args) {
         return new Running((out, err) -> InProcess.run(console(out, err), args));
@@ -121,11 +130,15 @@ public final class Shell {
     }
 
     private Console console(PrintWriter out, PrintWriter err, boolean isWatched) {
+        return console(out, err, isWatched, new Screen(false, environment));
+    }
+
+    private Console console(PrintWriter out, PrintWriter err, boolean isWatched, Screen screen) {
         return new Console(
                 out,
                 err,
                 isWatched,
-                new Screen(false, environment),
+                screen,
                 clock,
                 directory,
                 environment,

@@ -332,7 +332,8 @@ class RunCommandTest {
     @MethodSource("scenarios")
     @Tag("proof")
     void limitsLinesTo100Columns(String scenario) {
-        Shell.Said said = shell.run("run", scenario, "--narrate", "--log", "columns", "--until", "10s");
+        Shell.Said said =
+                shell.runOnTerminal("run", scenario, "--narrate", "--log", "columns", "--until", "10s", "--details");
 
         Optional<String> wide = said.out()
                 .lines()
