@@ -110,7 +110,11 @@ class StoredRecordingsTest {
 
         assertEquals(
                 64,
-                JsonMapper.shared().readTree(json).at("/next/hash").asString().length());
+                JsonMapper.shared()
+                        .readTree(json)
+                        .at("/next-block/hash")
+                        .asString()
+                        .length());
     }
 
     /**

@@ -59,7 +59,8 @@ class HuntOfProgramsIT {
                 String report = new String(hunt.getInputStream().readAllBytes(), UTF_8);
                 assertEquals(ExitCode.INTERRUPTED, hunt.waitFor());
                 assertTrue(report.contains("it broke") && report.contains("hunt-s-1.yaml"), report);
-                assertEquals(kept, Files.readString(file));
+                // A comment in the first line marks the file until the search ends.
+                assertEquals(kept.replaceFirst("^#.*\n", ""), Files.readString(file));
                 assertFalse(kept.contains("always"), kept);
                 assertEquals(-1, blocked.getInputStream().read(), "the checker has ended");
             } finally {
