@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  *
  * @param name as it is written, such as {@code messages.sent}
  * @param doc what it counts or measures, in one line
- * @param unit of {@link Metric#value()}
+ * @param unit of the metric's value
  * @param metric creates the metric of a run, from the shared aggregates of that run
  */
 public record MetricDefinition(String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric) {

@@ -26,9 +26,8 @@ public interface TraceSink {
     void on(TraceEvent event);
 
     /**
-     * Receives a message that is lost with its simulated connection, in the form of a {@link TraceEvent.Kind#DROP}.
-     * This follows from other events and is none itself: it has no index of its own, and is neither in the digest nor
-     * in the event log.
+     * Receives a message that is lost with its simulated connection, in the form of a {@code DROP}. This follows from
+     * other events and is none itself: it has no index of its own, and is neither in the digest nor in the event log.
      */
     default void onLostWithConnection(TraceEvent drop) {}
 
@@ -36,9 +35,8 @@ public interface TraceSink {
     default void onRetransmission() {}
 
     /**
-     * Learns which nodes a fault of links has hit, just before its {@link TraceEvent.Kind#FAULT} or
-     * {@link TraceEvent.Kind#FAULT_END}. The event itself has only the fault's text, with targets such as
-     * {@code leader}.
+     * Learns which nodes a fault of links has hit, just before its {@code FAULT} or {@code FAULT_END}. The event itself
+     * has only the fault's text, with targets such as {@code leader}.
      *
      * @param parts the nodes of each block of a partition, or else the senders and the receivers; empty for other
      *     faults
