@@ -139,7 +139,8 @@ class ReleaseArchiveIT {
     void documentsThePublicTypes() throws IOException, InterruptedException {
         String out = sh("dsim new library; find dsim-repository -name '*-javadoc.jar'");
 
-        assertEquals(1, out.lines().filter(line -> line.endsWith("-javadoc.jar")).count(), out);
+        assertEquals(
+                1, out.lines().filter(line -> line.endsWith("-javadoc.jar")).count(), out);
         assertEquals(List.of("SimTest"), entries("dsim-javadoc.jar", "dsim/junit/([A-Z]\\w*)\\.html"));
         assertEquals(List.of("Simulation"), entries("dsim-javadoc.jar", "dsim/sim/([A-Z]\\w*)\\.html"));
         assertTrue(Files.isRegularFile(home.resolve("javadoc/dsim/actor/Context.html")));
