@@ -79,8 +79,22 @@
       worker.onmessage = ({data: answer}) => answer.isReady ? resolve() : reject(answer.failure);
       worker.onerror = event => reject(event.message);
     });
-    worker.postMessage({wasm: await unpack(data('simulator').textContent), files});
+    worker.postMessage({wasm: await unpackAscii85(data('simulator').textContent), files});
     await ready;
+  }
+
+  /** Unpacks a gzip file in the Ascii85 of the Java class with that name. */
+  async function unpackAscii85(text) {
+    const size = Math.floor(text.length * 4 / 5);
+    const digits = text.replaceAll('~', '<') + 'uuuu';
+    const words = new DataView(new ArrayBuffer(size + 4));
+    for (let start = 0; start < text.length; start += 5) {
+      let value = 0;
+      for (let i = start; i < start + 5; i++) value = value * 85 + digits.charCodeAt(i) - 33;
+      words.setUint32(start / 5 * 4, value);
+    }
+    const packed = new Blob([words.buffer.slice(0, size)]);
+    return new Uint8Array(await new Response(packed.stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
   }
 
   /** Calls a function of the simulator. */
