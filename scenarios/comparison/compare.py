@@ -85,7 +85,7 @@ def compare(
 
 
 def output_and_seconds(command: Command) -> tuple[str, float]:
-    """What a command prints, and the processor time of its whole process."""
+    """The output of a command, and the processor time of its whole process."""
     before = os.times()
     output = call(command)
     after = os.times()

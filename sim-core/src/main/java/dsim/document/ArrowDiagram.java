@@ -10,7 +10,7 @@ public record ArrowDiagram(
     /** A message between two lanes. */
     public record Arrow(String type, String from, String to, long sentNanos, long endNanos, Fate fate) {
 
-        /** What has become of a message. It is unseen if the run has ended first, or if it went to another process. */
+        /** The fate of a message. The fate is unseen if the run ended first, or the receiver is another process. */
         public enum Fate {
             ARRIVED,
             LOST,

@@ -3,7 +3,7 @@ package dsim.reports.table;
 /** Thrown if a file contains malformed bytes or the character NUL. The message names the line, but not the file. */
 public final class MalformedTextException extends IllegalArgumentException {
 
-    /** What is wrong and what to do, without the place. */
+    /** The error and its remedy, without the place. */
     public static final String PROBLEM = "not text in UTF-8: save it as UTF-8 (in Excel, as 'CSV UTF-8')";
 
     private static final long serialVersionUID = 1;

@@ -98,7 +98,7 @@ final class StudentFolders {
                 .toList();
     }
 
-    /** What a student with a folder may see of the scenario. */
+    /** The parts of the scenario that a student with a folder may see. */
     StudentView viewOf(Submission student) {
         return Objects.requireNonNull(views.get(student.student()));
     }
