@@ -12,6 +12,7 @@ public sealed interface Section
                 SpaceTime,
                 RingDiagram,
                 GraphDiagram,
+                BoxDiagram,
                 ArrowDiagram {
 
     /**

@@ -2,6 +2,7 @@ package dsim.reports.figure;
 
 import com.google.common.collect.ImmutableList;
 import dsim.document.ArrowDiagram;
+import dsim.document.BoxDiagram;
 import dsim.document.Chart;
 import dsim.document.Document;
 import dsim.document.GraphDiagram;
@@ -44,7 +45,7 @@ public final class Figures {
         } else if (section instanceof RingDiagram ring) {
             return !ring.title().isEmpty();
         }
-        return section instanceof Timeline;
+        return section instanceof Timeline || section instanceof BoxDiagram;
     }
 
     /**

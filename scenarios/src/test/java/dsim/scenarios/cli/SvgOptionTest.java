@@ -96,8 +96,10 @@ class SvgOptionTest {
         "cristian-lab, The clocks before and after their correction",
         "bully-coordinator-collapses, Messages between the nodes",
         "bully-leader-crash, Roles and faults",
-        "arbitrage-calm-feed, Messages over time",
-        "bitcoin-lab, Messages over time"
+        "arbitrage-calm-feed, Currencies and exchange rates",
+        "arbitrage-slow-line, The best triangle over time",
+        "bitcoin-lab, From the changed payee to the checks of the block",
+        "bitcoin-fetch-lossy, Messages over time"
     })
     void choosesTheSameMainFigureForARunAndItsReplay(String scenario, String title) throws Exception {
         dsim("run " + scenario + " --json --out saved --svg run.svg").assertSays(ExitCode.OK);

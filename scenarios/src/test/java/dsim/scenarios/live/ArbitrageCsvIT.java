@@ -1,5 +1,7 @@
 package dsim.scenarios.live;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dsim.scenarios.testkit.Running;
@@ -15,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The CSV file of {@code live arbitrage} lists the factor of each cycle. */
+/** The CSV file of {@code live arbitrage} lists the factor of each cycle, and its figure shows the gain. */
 class ArbitrageCsvIT {
 
     /** The captured quotes of {@link ArbitrageCommandsIT}, whose cycle gains 0.819893 %. */
@@ -32,7 +34,7 @@ class ArbitrageCsvIT {
         try (DatagramSocket feed = new DatagramSocket(0, InetAddress.getLoopbackAddress());
                 Running detector = Shell.in(directory)
                         .start(("live arbitrage 127.0.0.1:" + feed.getLocalPort()
-                                        + " --silence-after 5min --clock feed --record run.rec --csv live.csv")
+                                        + " --silence-after 5min --clock feed --record run.rec --csv live.csv --svg live.svg")
                                 .split(" ", -1))) {
             feed.setSoTimeout(300_000);
             DatagramPacket packet = new DatagramPacket(new byte[6], 6);
@@ -45,6 +47,7 @@ class ArbitrageCsvIT {
 
         assertFactor("1: USD → CHF → EUR → USD", 1.00819893, "live.csv");
         assertFactor("1: USD → CHF → EUR → USD", 1.00819893, "replay.csv");
+        assertThat(directory.resolve("live.svg")).content(UTF_8).contains("100 → 100.82", "gain 0.819893 %");
     }
 
     @Test

@@ -94,7 +94,8 @@ public final class ClientReport implements ReportObserver, StateSink {
             Fetched block = fetched.get();
             BlockReport report = new BlockReport(
                     BlockOptions.of(config), List.of(), block.block(), FetchedChain.context(config.network(), block));
-            return sections.addAll(report.reactions(reactions).sectionsOfRun())
+            return sections.addAll(
+                            report.next(block.next()).reactions(reactions).sectionsOfRun())
                     .add(statistics)
                     .build();
         }

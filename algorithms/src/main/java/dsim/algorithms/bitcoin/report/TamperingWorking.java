@@ -110,9 +110,16 @@ final class TamperingWorking {
     private static String againstTarget(BlockHeader header) {
         String hash = header.hash().toString();
         String target = header.target().digits();
-        int digits = Math.min(hash.length(), Strings.commonPrefix(hash, target).length() + LEADING_DIGITS);
+        int digits = decidingDigits(header);
         return hash.substring(0, digits) + (header.hasProofOfWork() ? "… ≤ " : "… > ") + target.substring(0, digits)
                 + "…";
+    }
+
+    /** How many leading digits show whether a header's hash meets its target. */
+    static int decidingDigits(BlockHeader header) {
+        String hash = header.hash().toString();
+        String common = Strings.commonPrefix(hash, header.target().digits());
+        return Math.min(hash.length(), common.length() + LEADING_DIGITS);
     }
 
     private static List<Integer> differences(List<?> before, List<?> after) {

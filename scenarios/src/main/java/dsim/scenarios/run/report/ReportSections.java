@@ -2,7 +2,9 @@ package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dsim.document.Answer;
+import dsim.document.BoxDiagram;
 import dsim.document.Chart;
 import dsim.document.GraphDiagram;
 import dsim.document.RingDiagram;
@@ -81,12 +83,13 @@ final class ReportSections {
     }
 
     /**
-     * The sections that a page shows next to the player: the answer's tables, and the algorithms' chart if there is
-     * only one.
+     * The sections that a page shows next to the player: a lab's boxes and arrows, the answer's tables, and the
+     * algorithms' chart if there is only one.
      */
     private static List<Section> mainResults(List<Section> own) {
         List<Section> ownCharts = own.stream().filter(Chart.class::isInstance).toList();
-        List<Section> main = new ArrayList<>(tablesOfAnswer(own));
+        List<Section> main = Lists.newArrayList(Iterables.filter(own, BoxDiagram.class));
+        main.addAll(tablesOfAnswer(own));
         if (ownCharts.size() == 1) {
             main.addAll(ownCharts);
         }
