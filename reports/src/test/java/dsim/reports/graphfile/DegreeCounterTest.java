@@ -1,6 +1,7 @@
 package dsim.reports.graphfile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
@@ -8,24 +9,23 @@ import dsim.reports.stats.Tally;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The oracle keeps a set of neighbours for each node. */
 class DegreeCounterTest {
 
-    private static final int NODES = 300;
-
     @ParameterizedTest
-    @ValueSource(ints = {100, 20_000})
-    void countsEachNeighbourOnce(int edges) {
+    @CsvSource({"300, 100", "300, 20000", "30000, 50001"}) // with so many names, edges wait to be looked up together
+    void countsEachNeighbourOnce(int nodes, int edges) {
         SplittableRandom random = new SplittableRandom(edges);
         SetMultimap<Integer, Integer> neighbours = HashMultimap.create();
         DegreeCounter graph = new DegreeCounter();
-        IntStream.range(0, NODES).forEach(node -> graph.node(name(node)));
+        IntStream.range(0, nodes).forEach(node -> graph.node(name(node)));
         for (int i = 0; i < edges; i++) {
-            int a = random.nextInt(NODES);
-            int b = random.nextInt(NODES);
+            int a = random.nextInt(nodes);
+            int b = random.nextInt(nodes);
             graph.edge(name(a), name(b));
             if (a != b) {
                 neighbours.put(a, b);
@@ -33,10 +33,23 @@ class DegreeCounterTest {
             }
         }
 
-        int[] expected = IntStream.range(0, NODES)
+        int[] expected = IntStream.range(0, nodes)
                 .map(node -> neighbours.get(node).size())
                 .toArray();
         assertEquals(counts(Tally.of(expected)), counts(graph.degrees("").tally()));
+    }
+
+    @Test
+    void knowsTheEndsOfEachEdgeAtOnce() {
+        DegreeCounter graph = new DegreeCounter();
+        IntStream.range(0, 30_000).forEach(node -> graph.node("p" + node));
+
+        graph.edge("a", "b");
+        assertTrue(graph.has("b"));
+        graph.edge("b", "c");
+        assertEquals(30_003, graph.nodes());
+        graph.edge("", "c");
+        assertEquals(3, graph.edges());
     }
 
     /** Names such as 7, 07 and 7x belong to different nodes. */
