@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.algorithm.CheckDefinition;
 import dsim.scenarios.program.check.ProgramAlgorithm;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.run.ScenarioRun;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -112,6 +114,19 @@ class ExplainTest {
                             .toList(),
                     check.name());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"times", "each", "cells"})
+    void namesEveryPlaceOfAKey(String key) {
+        Shell.in(directory).run("explain", key).assertSays(0, "faults.when", "expect.finally", "expect.eventually");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {ScenarioRun.NO_ACTOR_THROWS, ScenarioRun.WITHIN_LIMITS, ScenarioRun.NOT_STOPPED, "alphaShown"})
+    void knowsTheNamesThatOnlyReportsUse(String name) {
+        Shell.in(directory).run("explain", name).assertSays(0, name);
     }
 
     @Test
