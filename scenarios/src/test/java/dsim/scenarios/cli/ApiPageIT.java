@@ -5,23 +5,47 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.grack.nanojson.JsonParser;
 import dsim.scenarios.testkit.Page;
 import dsim.scenarios.testkit.Shell;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the programs of the page "Java API" as that page says. */
+/** Runs the programs of the README and of the page "Java API" as these pages say. */
 @Tag("packaged")
 @Tag("proof")
 class ApiPageIT {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void playsTheSameRallyInBothWorlds() throws Exception {
+        String player = source(Path.of("../README.md"), "public record Player");
+        List<String> rally = List.of("Ball[hits=1]", "Ball[hits=2]", "Ball[hits=3]");
+
+        String simulated = run(player, "simulated");
+        Process live = start(player.replace("Duration.ofSeconds(1)", "Duration.ofMinutes(5)"), "live");
+
+        try (BufferedReader output = live.inputReader(StandardCharsets.UTF_8)) {
+            assertEquals(rally, firstWords(output.lines().limit(rally.size())));
+        } finally {
+            live.destroy();
+        }
+        assertEquals(rally, firstWords(simulated.lines()));
+        assertEquals(simulated, run(player, "simulated"));
+    }
+
+    private static List<String> firstWords(Stream<String> lines) {
+        return lines.map(line -> line.replaceFirst(" .*", "")).toList();
+    }
 
     @Test
     void checksTheAnswerOfTheActor() throws Exception {
@@ -83,21 +107,28 @@ class ApiPageIT {
     }
 
     private static String source(String name) throws IOException {
-        return Page.read(Path.of("docs/api.md")).blocks().stream()
+        return source(Path.of("docs/api.md"), "public class " + name);
+    }
+
+    private static String source(Path page, String declaration) throws IOException {
+        return Page.read(page).blocks().stream()
                 .map(Page.Block::text)
-                .filter(text -> text.contains("public class " + name))
+                .filter(text -> text.contains(declaration))
                 .findFirst()
                 .orElseThrow();
     }
 
     private String run(String source, String argument) throws IOException {
+        return new String(start(source, argument).getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    private Process start(String source, String argument) throws IOException {
         Files.writeString(directory.resolve("Example.java"), source);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(
+        return new ProcessBuilder(
                         java, "-cp", Path.of("target/dsim.jar").toAbsolutePath().toString(), "Example.java", argument)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 }
