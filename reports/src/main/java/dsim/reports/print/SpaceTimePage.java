@@ -44,6 +44,7 @@ public final class SpaceTimePage {
     private static final ImmutableList<String> SCRIPTS = ImmutableList.of(
             "data",
             "events",
+            "search",
             "compare",
             "view",
             "navigation",

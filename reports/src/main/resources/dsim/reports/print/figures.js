@@ -1,7 +1,8 @@
 // Saves the drawings of a page as pictures that stand alone.
 
 /** Lets the browser save a picture, given as the text of an SVG file, in the format 'svg' or 'png'. */
-async function savePicture(svg, title, format) {
+async function savePicture(text, title, format) {
+  const svg = text.replace(/\p{Surrogate}/gu, ''); // half an emoji, at the end of a text that was cut, is no valid XML
   const blob = format === 'svg' ? new Blob([svg], {type: 'image/svg+xml'}) : await rasterize(svg);
   const name = title.toLowerCase().replaceAll('α', 'alpha').match(/[\p{L}\p{N}]+/gu)?.join('-').slice(0, 100) ?? 'chart';
   Object.assign(document.createElement('a'), {href: URL.createObjectURL(blob), download: `${name}.${format}`}).click();

@@ -59,7 +59,7 @@ function createControls(root, act) {
     },
     show(millis, nanos, isPlaying) {
       scrubber.value = millis;
-      setText(clock, (nanos / 1e9).toFixed(3) + ' s');
+      setText(clock, clockTime(nanos));
       scrubber.setAttribute('aria-valuetext', clock.textContent);
       setText(toggle, isPlaying ? '❚❚ Pause' : '▶ Play');
     },

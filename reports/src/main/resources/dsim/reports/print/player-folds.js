@@ -17,17 +17,17 @@ const leadsOn = (steps, i) => steps[i].event < 0 && steps[i + 1]?.at === steps[i
 
 /**
  * For each step, how often its kind has occurred since the latest fault began or ended. Some steps always count as new: all steps up to a
- * failure, the steps in which a node gains a role, a step with a new kind of stage, and the last step.
+ * failure, the steps in which a node gains or loses a role, a step with a new kind of stage, and the last step.
  */
 function countRepetitions(run, steps) {
   const faults = run.spans.filter(span => !span.node).flatMap(span => [span.from, span.to]).sort((a, b) => a - b);
-  const roles = new Set(run.spans.filter(span => span.node).map(span => `${span.node} ${span.from}`));
+  const roles = new Set(run.spans.filter(span => span.node).flatMap(({node, from, to}) => [`${node} ${from}`, `${node} ${to}`]));
   const failure = run.marks.findLast(mark => mark.isFailure)?.at ?? -1, seen = new Map();
   const counts = steps.map((step, i) => {
     const key = `${first(faults.length, k => faults[k] > step.at)} ${kindOf(run, step)}`, count = seen.get(key) ?? 0;
-    const gainsRole = run.isLocal(step.event) && roles.has(`${run.nodes[run.node[step.event]]} ${step.at}`);
+    const changesRole = run.isLocal(step.event) && roles.has(`${run.nodes[run.node[step.event]]} ${step.at}`);
     seen.set(key, count + 1);
-    return step.at <= failure || gainsRole || i === steps.length - 1 ? 0 : count;
+    return step.at <= failure || changesRole || i === steps.length - 1 ? 0 : count;
   });
   for (let i = 0; i < steps.length; i++) if (leadsOn(steps, i) && !counts[i]) counts[i + 1] = 0;
   for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i)) counts[i] = counts[i + 1];

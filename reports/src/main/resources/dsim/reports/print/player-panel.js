@@ -1,6 +1,6 @@
 // The texts around the stage of the player.
 
-const withTime = ({at, text}) => `${(at / 1e9).toFixed(3)} s: ${text}`;
+const withTime = ({at, text}) => `${clockTime(at)}: ${text}`;
 
 /** The latest events up to an instant that meet a condition, the latest first. */
 function recentEvents(run, nanos, count, isWanted) {
@@ -23,7 +23,7 @@ function describeNode(run, moment, position, steps) {
   const node = moment.nodes[position], own = (count, isWanted) =>
       recentEvents(run, moment.nanos, count, i => run.node[i] === position && isWanted(i));
   const state = [node.outage || (node.isStarted ? 'running' : 'not started'), ...node.roles.map(role => role.label)].join(' and ');
-  const when = event => ` at ${(run.time[event] / 1e9).toFixed(3)}\u00a0s`;
+  const when = event => ` at ${withTiedUnits(clockTime(run.time[event]))}`;
   const sentenceOf = event => isRecord(run, event) && run.sentences.has(event)
       ? steps.find(step => step.event === event)?.text ?? forReader(run, run.sentences.get(event)) : inPlainWords(run, event);
   return [`${node.shownName} is ${state}.`, ...describeLook(node.look, moment.nodes),

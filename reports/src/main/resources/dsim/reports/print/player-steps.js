@@ -130,5 +130,5 @@ function contentOf(run, sent) {
   const wrapped = fields.flatMap(field => field.match(new RegExp(`\\S.{0,${LETTERS - 1}}(?= |$)|\\S{1,${LETTERS}}`, 'gu')) ?? []);
   const lines = wrapped.length <= LINES || fields.length <= 2 ? wrapped : fields;
   return lines.slice(0, LINES).map((line, i) =>
-    line.length > LETTERS || i === LINES - 1 && lines.length > LINES ? line.slice(0, LETTERS - 1) + '…' : line);
+    line.length > LETTERS || i === LINES - 1 && lines.length > LINES ? beginning(line, LETTERS - 1) + '…' : line);
 }

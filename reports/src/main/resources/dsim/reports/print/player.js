@@ -2,7 +2,7 @@
  * Plays a run in an element: its nodes, and the messages between them.
  *
  * @param colours returns the colours of the screen, or of paper if its argument is true
- * @param onTime called with the nanoseconds that are shown, and whether the reader has moved there
+ * @param onTime called with the nanoseconds that are shown, whether the reader has moved there, and whether the run is playing
  */
 function createPlayer(parent, colours, onTime) {
   const SENTENCE_STAYS = 4000; // milliseconds of playing
@@ -64,7 +64,7 @@ function createPlayer(parent, colours, onTime) {
     fillTables(tables, inFocus?.look.tables);
     setText(state, selected < 0 ? '' : describeNode(run, moment, selected, steps).join('\n'));
     [...story.children].forEach((item, i) => item.classList.toggle('now', run.scene.story[i] === listed));
-    onTime(moment.nanos, isMoved);
+    onTime(moment.nanos, isMoved, isPlaying);
     player.ondraw(moment.nodes[selected], isPlaying);
   }
 
@@ -197,9 +197,10 @@ function createPlayer(parent, colours, onTime) {
 
   function onclick(event) {
     const {node, flight} = stage.find(event.offsetX, event.offsetY);
-    if (!flight) select(node);
+    if (event.detail > 1) return; // the second half of a double click would undo the first
     if (node >= 0 && !event.shiftKey) player.onnode(moment.nodes[node], moment.nanos);
     if (flight) player.onmessage(flight.sent, identity(run, flight.sent));
+    else select(node);
   }
 
   /** The times of the chapters. Of an algorithm without news, these include sentences that are well apart from others. */
@@ -242,7 +243,7 @@ function createPlayer(parent, colours, onTime) {
     for (const row of run.scene.story.slice(0, 100)) {
       const {at, text} = row;
       const item = make('button', make('li', story), {type: 'button', onclick: () => openRow(row)});
-      make('time', item, {textContent: (at / 1e9).toFixed(3) + ' s'});
+      make('time', item, {textContent: clockTime(at)});
       make('span', item, {textContent: text});
     }
   }
@@ -274,11 +275,14 @@ function createPlayer(parent, colours, onTime) {
       if (isStepping || still !== undefined && instant === undefined) pause();
       else if (!matchMedia('(prefers-reduced-motion: reduce)').matches) play();
     },
-    /** Stops at an instant. */
-    seek(instant) {
+    /** The instant and the step at which the player stands. It is undefined while the run plays. */
+    still: () => run && !isPlaying ? {nanos, step: current} : undefined,
+    /** Stops at an instant, and at one of the steps of that instant if its position is given. */
+    seek(instant, position) {
       if (!run) return;
       pause();
       setInstant(instant);
+      if (steps[position]?.at === nanos) current = position;
       draw();
     },
     recolour(isPaper = false) {

@@ -101,7 +101,9 @@ function createScreen(view, canvas) {
     return seconds(timeAt(place), Math.min(9, Math.max(3, 4 - Math.floor(Math.log10((timeAt(to) - timeAt(from)) / 1e9 + 1e-9)))));
   }
 
-  const save = format => savePicture(pictureOfDiagram(view, colours(true)), 'space-time', format);
+  /** Saves the visible part. On a page with several diagrams, the heading of this diagram names the picture. */
+  const save = (format, heading) =>
+    savePicture(pictureOfDiagram(view, colours(true), heading ?? document.title), `space-time ${heading ?? ''}`, format);
 
   function resize() {
     view.width = Math.max(300, canvas.clientWidth);

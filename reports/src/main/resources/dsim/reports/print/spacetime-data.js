@@ -123,14 +123,13 @@ function first(size, holds) {
 
 /** Unpacks data: Base64 of a gzip file. */
 async function unpack(text) {
-  let packed;
-  if (Uint8Array.fromBase64) {
-    packed = Uint8Array.fromBase64(text);
-  } else {
-    const binary = atob(text);
-    packed = new Uint8Array(binary.length);
-    for (let i = 0; i < binary.length; i++) packed[i] = binary.charCodeAt(i); // ten times as fast as Uint8Array.from
-  }
+  if (Uint8Array.fromBase64) return gunzip(Uint8Array.fromBase64(text));
+  const binary = atob(text), packed = new Uint8Array(binary.length);
+  for (let i = 0; i < binary.length; i++) packed[i] = binary.charCodeAt(i); // ten times as fast as Uint8Array.from
+  return gunzip(packed);
+}
+
+async function gunzip(packed) {
   const unzip = new DecompressionStream('gzip'); // half the time of a Blob and a Response
   const writer = unzip.writable.getWriter();
   writer.write(packed).then(() => writer.close()).catch(() => {}); // the reader gets the error, too

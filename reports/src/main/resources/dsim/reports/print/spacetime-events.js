@@ -2,6 +2,12 @@
 
 const seconds = (nanos, digits = 6) => (nanos / 1e9).toFixed(digits).replace(/(\.\d{3}\d*?)0+$/, '$1') + ' s';
 
+/** A time as reports print it. They round half a millisecond to the even digit where a double holds it exactly, but toFixed rounds up. */
+const clockTime = nanos => ((nanos % 250e6 === 62.5e6 ? nanos - 1 : nanos) / 1e9).toFixed(3) + ' s';
+
+/** The first characters of a text. Unlike slice, this does not split an emoji. */
+const beginning = (text, length) => [...text].slice(0, length).join('');
+
 const content = (run, event) => run.text[event] < 0 ? '' : run.texts[run.text[event]];
 
 /** A name from code in words: "became leader" for BecameLeader. */
@@ -84,7 +90,7 @@ function identity(run, event) {
 function short(run, event) {
   const kind = run.kinds[run.kind[event]];
   if (!['observation', 'timer', 'action'].includes(kind)) return kind;
-  return hidesFields(run, event) ? recordName(run, event) : inPlainWords(run, event).slice(0, 60);
+  return hidesFields(run, event) ? recordName(run, event) : beginning(inPlainWords(run, event), 60);
 }
 
 function sentence(run, event) {
@@ -187,34 +193,4 @@ function outages(run) {
   }
   [...open.keys()].forEach(node => close(node, run.end));
   return spans;
-}
-
-/** For each event whether it matches a search; null if the search is empty. */
-function matching(run, query) {
-  const terms = query.trim().split(/\s+/).filter(Boolean).map(term => /^(type|from|to|node|drop):(.*)$/.exec(term)
-      || [term, 'text', term]).map(([, key, value]) => [key, value.toLowerCase()]);
-  if (!terms.length) return null;
-  const lower = names => names.map(name => name.toLowerCase());
-  const nodes = lower(run.nodes), names = lower(run.names), texts = lower(run.texts);
-  const isCalled = (node, word) => nodes[node] === word || run.shownNames[node].endsWith(' ' + word);
-  const isReason = new Map();
-  for (let i = 0; i < run.kind.length; i++) if (run.kind[i] === run.DROP) isReason.set(run.link[i], names[run.name[i]]);
-  const found = new Uint8Array(run.kind.length);
-  for (let i = 0; i < run.kind.length; i++) {
-    const sent = run.origin(i);
-    const isMessage = run.kind[sent] === run.SEND;
-    const text = run.text[sent] < 0 ? '' : texts[run.text[sent]];
-    found[i] = terms.every(([key, value]) => {
-      switch (key) {
-        case 'type': return isMessage ? names[run.name[sent]] === value : text.split('[')[0] === value;
-        case 'from': return isMessage && isCalled(run.node[sent], value);
-        case 'to': return isMessage && isCalled(run.link[sent], value);
-        case 'node': return isCalled(run.node[sent], value) || isMessage && isCalled(run.link[sent], value);
-        case 'drop': return isMessage && (value === 'no' ? !isReason.has(sent)
-            : isReason.has(sent) && (value === 'yes' || isReason.get(sent) === value));
-        default: return text.includes(value) || isMessage && names[run.name[sent]].includes(value);
-      }
-    }) ? 1 : 0;
-  }
-  return found;
 }

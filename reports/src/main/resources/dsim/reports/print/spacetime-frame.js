@@ -137,9 +137,7 @@ function framePainter(view, pen, colour, {label}) {
       if (i % every === 0) {
         pen.fillStyle = colour.ink;
         pen.textAlign = 'right';
-        let text = run.shownNames[node];
-        while (text.length > 4 && measure(text) > left - 12) text = text.slice(0, -2) + '…';
-        pen.fillText(text, left - 8, y + 4.5);
+        pen.fillText(fitted(run.shownNames[node], left - 12), left - 8, y + 4.5);
       }
     }
   }

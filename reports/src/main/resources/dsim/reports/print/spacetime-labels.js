@@ -11,6 +11,16 @@ function measure(text) {
   return textWidths.get(text);
 }
 
+/** Shortens a name to a width in pixels. The middle is left out, because the names of nodes differ at their ends. */
+function fitted(name, width) {
+  const letters = [...name];
+  let text = name;
+  for (let kept = letters.length >> 1; kept > 0 && measure(text) > width; kept--) {
+    text = [...letters.slice(0, kept), '…', ...letters.slice(-kept)].join('');
+  }
+  return text;
+}
+
 /** The texts of one drawing. They do not overlap: the first one at a place wins. A text at the right edge moves left. */
 function createLabels(pen, paper, width) {
   const labels = [], waiting = [];

@@ -1,8 +1,8 @@
 /**
  * Changes a view: moves, zooms, selects, searches.
  *
- * @param on its functions are called after a change of the selection (select), of what is hidden (arrange), and of anything (change),
- *     and with the time of a failure that the reader has asked for (failure)
+ * @param on its functions are called after a change of the selection (select), of what is hidden (arrange), of the search (find),
+ *     and of anything (change), and with the time of a failure that the reader has asked for (failure)
  */
 function createNavigation(view, on) {
   const LEFT_MAX = 150, ROW_MIN = 6, ROW_MAX = 64;
@@ -142,11 +142,15 @@ function createNavigation(view, on) {
     if (view.selected >= 0) scrollBy(toY(view.run.node[view.selected]) - height() / 2);
   }
 
+  /** Selects the next or the previous event. A search goes on at the other end of the run. */
   function step(direction) {
     const begin = view.selected >= 0 ? view.selected + direction
         : first(view.run.kind.length, i => position(i) >= (view.from + view.to) / 2) - (direction < 0 ? 1 : 0);
-    for (let i = begin; i >= 0 && i < view.run.kind.length; i += direction) {
-      if (!isHidden(view.run.origin(i)) && !isFaint(i)) return select(i);
+    const size = view.run.kind.length;
+    for (let tried = 0, i = begin; tried < size; tried++, i += direction) {
+      const event = view.found ? (i + size) % size : i;
+      if (event < 0 || event >= size) return;
+      if (!isHidden(view.run.origin(event)) && !isFaint(event)) return select(event);
     }
   }
 
@@ -159,6 +163,7 @@ function createNavigation(view, on) {
   function find(query) {
     view.query = query;
     view.found = matching(view.run, query);
+    on.find();
     on.change();
   }
 

@@ -1,8 +1,8 @@
 /** The visible part of a diagram with a title, a legend and the names of its axes, as the text of an SVG file. */
-function pictureOfDiagram(view, colour) {
+function pictureOfDiagram(view, colour, subject) {
   const MARGIN = 12, LINE = 20, SYMBOL = 34, TITLE_FONT = '15px system-ui, sans-serif';
   const {run} = view, width = Math.round(view.width), height = Math.round(view.height());
-  const title = wrapText(`Space-time diagram: ${document.title}`, TITLE_FONT, width);
+  const title = wrapText(`Space-time diagram: ${subject}`, TITLE_FONT, width);
   let x = 0, y = (title.length + 1) * LINE;
   const legend = run.looks.filter(name => !view.hiddenNames[name]).slice(0, 30).map(name => {
     const wide = SYMBOL + measure(run.names[name]) + 24;

@@ -5,17 +5,19 @@
  */
 function spaceTime(root, link = () => {}) {
   const COMPARED = 3e5; // the most events of runs that are compared
+  const heading = root.previousElementSibling?.closest('h2')?.textContent; // tells the diagrams of a comparison apart
   root.replaceChildren();
   const player = createPlayer(root, isPaper => screen.colours(isPaper), followPlayer);
   const tools = make('div', root, {className: 'row tools'});
   const search = make('input', tools, {type: 'search', placeholder: 'Search, such as type:Election from:p3 drop:yes'});
   search.setAttribute('aria-label', 'Search events');
+  const matches = make('output', tools);
   const button = (text, title, onclick) => make('button', tools, {type: 'button', textContent: text, title, onclick});
   const failure = button('Next failure', 'key !', () => go.nextFailure());
   button('Whole run', 'key 0', () => go.fit());
   const axis = button('', 'key o', () => go.switchAxis());
-  button('Save SVG', 'the visible part as a drawing', () => screen.save('svg'));
-  button('Save PNG', 'the visible part as an image', () => screen.save('png'));
+  button('Save SVG', 'the visible part as a drawing', () => screen.save('svg', heading));
+  button('Save PNG', 'the visible part as an image', () => screen.save('png', heading));
   button('Keys', 'key ?', () => keys.showModal());
   const legend = make('div', root, {className: 'row'});
   const plot = make('div', root, {className: 'plot'});
@@ -31,8 +33,10 @@ function spaceTime(root, link = () => {}) {
   const keys = keysDialog(root);
 
   const view = createView(), screen = createScreen(view, canvas);
-  const go = createNavigation(view, {change: onChange, select: onSelect, arrange: onArrange, failure: player.seek});
-  let remembering, now = -1, isInSight = false;
+  const go = createNavigation(view, {change: onChange, select: onSelect, arrange: onArrange, find: onFind, failure: player.seek});
+  const rememberSoon = throttled(() => diagram.remember(), 350); // browsers refuse more frequent changes of the address
+  let now = -1, wasPlaying = false, isInSight = false;
+  addEventListener('hashchange', event => diagram.onaddress(readAddress(event.newURL)));
   new IntersectionObserver(entries => isInSight = entries.at(-1).isIntersecting, {threshold: 0.2}).observe(canvas);
   ['pointerdown', 'wheel', 'keydown'].forEach(input => canvas.addEventListener(input, event => event.key === ' ' || player.pause()));
   player.onmessage = player.onrow = event => go.select(event);
@@ -45,7 +49,9 @@ function spaceTime(root, link = () => {}) {
   root.inert = true; // until there is a run
 
   /** Keeps the time of the player in sight, while that plays or the reader moves it. */
-  function followPlayer(nanos, isMoved) {
+  function followPlayer(nanos, isMoved, isPlaying) {
+    if (!isPlaying || !wasPlaying) rememberSoon();
+    wasPlaying = isPlaying;
     const place = view.ofTime(nanos), isAdvancing = now >= 0 && nanos > now;
     now = nanos;
     if ((isMoved || isAdvancing && isInSight) && (place < view.from || place > view.to)) go.move(place - view.from - (view.to - view.from) / 10);
@@ -67,8 +73,7 @@ function spaceTime(root, link = () => {}) {
 
   function onChange() {
     refresh();
-    clearTimeout(remembering);
-    remembering = setTimeout(rememberView, 250, view);
+    rememberSoon();
     link(view);
   }
 
@@ -82,6 +87,19 @@ function spaceTime(root, link = () => {}) {
 
   function onArrange() {
     fillLegend(view, go, legend, screen.colours(false));
+    onFind();
+  }
+
+  function onFind() {
+    const count = view.found?.reduce((sum, isFound, event) => sum + (isFound && !view.isHidden(view.run.origin(event))), 0);
+    if (count === undefined) setText(matches, '');
+    else setText(matches, count ? `${count.toLocaleString('en')} found` : 'nothing found');
+  }
+
+  function recall(address) {
+    if (!view.run || !isWhole(address)) return;
+    recallView(address, view, go, player);
+    search.value = view.query;
   }
 
   function load(bytes, isVariant = false) {
@@ -102,14 +120,18 @@ function spaceTime(root, link = () => {}) {
     player,
     /** Called with the selected event, the identity of its message if it is one, and the element that describes it. */
     onselect() {},
-    /** Draws a run: the bytes of SpaceTimePage.data. Opens as the address of the page says, or at the first failed check. */
-    show(bytes, followsAddress = true) {
+    /** Called when the reader has opened another address of this page. */
+    onaddress: recall,
+    /** Identifies the run in the address, on a page that can show other runs too. */
+    scenario: '',
+    /** Brings the address of the page up to date. */
+    remember: () => rememberView(view, diagram.scenario, player.still()),
+    /** Draws a run: the bytes of SpaceTimePage.data. Opens as an address says, or at the first failed check. */
+    show(bytes, address = readAddress()) {
       load(bytes);
-      const isRecalled = followsAddress && recallView(view, go);
-      if (!isRecalled) go.openAtStart();
-      search.value = view.query;
+      go.openAtStart();
       play();
-      if (isRecalled && view.selected >= 0) player.seek(view.run.time[view.selected]);
+      recall(address);
     },
     /**
      * Draws the next run of a scenario that was changed. The selected event stays in sight if it still happens at its time; otherwise
@@ -138,12 +160,15 @@ function spaceTime(root, link = () => {}) {
     time: event => view.run.time[event],
     /** The node of an event. */
     node: event => view.run.nodes[view.run.node[event]],
+    /** The latest start, crash, pause or resume of a node up to an instant, or undefined if the node has not started by then. */
+    lastChange(node, nanos) {
+      const {run} = view;
+      return run.kinds[run.kind[run.changes.findLast(i => diagram.node(i) === node && run.time[i] <= nanos)]];
+    },
     /** The first instant after an event, for a crash of its node; -1 if the node is down or the run is over. */
     crashTime(event) {
-      const run = view.run, at = run.time[event];
-      const last = run.changes.findLast(i => run.node[i] === run.node[event] && run.time[i] <= at);
-      const isUp = last !== undefined && run.kinds[run.kind[last]] !== 'crash';
-      return isUp && at < run.end ? at + 1 : -1; // a fault precedes all other events of its instant
+      const at = view.run.time[event], isUp = (diagram.lastChange(diagram.node(event), at) ?? 'crash') !== 'crash';
+      return isUp && at < view.run.end ? at + 1 : -1; // a fault precedes all other events of its instant
     },
     /** Brings an instant into sight. */
     centre: nanos => go.centre(nanos),
@@ -169,6 +194,7 @@ for (const element of document.querySelectorAll('.spacetime')) {
   const data = element.querySelector('script').textContent;
   const index = diagrams.length;
   diagrams.push(spaceTime(element, view => diagrams.forEach((other, i) => i === index || other.follow(view))));
-  if (data) unpack(data).then(bytes => diagrams[index].show(bytes))
+  const showsOtherRun = document.querySelector('.live') && firstAddress.has('scenario'); // the simulator of the page will compute it
+  if (data && !showsOtherRun) unpack(data).then(bytes => diagrams[index].show(bytes))
       .catch(error => element.textContent = `This browser cannot draw the diagram (${error}). Chromium 80, Firefox 113 and Safari 16.4 can.`);
 }

@@ -198,7 +198,7 @@ class PlaygroundIT extends WithVisitor {
         visitor.type("textarea", "stop: {at: 1000h}\nnodes: {p: {run: bully, count: 9}}");
         visitor.find("textarea").sendKeys(Keys.chord(Keys.CONTROL, Keys.ENTER));
         visitor.click("Stop");
-        visitor.sees("text('.says').includes('Stopped')");
+        visitor.sees("text('.problem').includes('Stopped')");
         visitor.changes(DIGEST, () -> visitor.click("Next seed"));
     }
 

@@ -6,10 +6,11 @@
   const command = reproduction(document)?.textContent; // of the scenario as the page brings it
   const button = (parent, textContent, title, onclick) => make('button', parent, {type: 'button', textContent, title, onclick});
 
-  let scenarios, menu, worker, abort, name, outcome = '', at = -1, moment = -1, states = {}, described = '', queue = Promise.resolve();
+  let scenarios, menu, booted, abort, waiting = 0, name, outcome = '', at = -1, moment = -1, states = {}, described = '', queue = Promise.resolve();
   let written; // the report that dsim has written; it may explain more than the simulator in the page can
   let wanted; // the scenario that the reader has chosen last, until it has run
   const steps = []; // each a scenario that was run: its name and base text, the reader's settings, and the resulting text and seed
+  const drafts = readDrafts(); // by scenario, the text that the reader has typed but not run
 
   // ---- what the reader sees
 
@@ -29,10 +30,8 @@
   const redo = button(tools, 'Redo', 'the run after this change', () => go(at + 1));
   button(tools, 'Save scenario', 'a file that dsim run accepts', save);
   button(tools, 'Copy link', 'leads to this run and this moment', copyLink);
-  const stop = button(tools, 'Stop', 'ends this run', () => {
-    queue = queue.then(boot);
-    abort();
-  });
+  const running = make('span', document.createElement('div'), {className: 'running', ariaLive: 'off'}), progress = make('span', running);
+  button(running, 'Stop', 'ends this run', stop);
   const says = make('div', live, {className: 'says'});
   says.setAttribute('aria-live', 'polite');
   const editor = make('div', area, {className: 'live'});
@@ -42,19 +41,23 @@
   const faults = make('div', editor, {className: 'row'});
   const addition = make('form', editor, {className: 'row', onsubmit: event => {
     event.preventDefault();
-    edit('faults+', fault.value.trim()).then(isDone => isDone && (fault.value = ''));
+    const typed = fault.value;
+    next(async () => await changeFaults('faults+', typed.trim(), complainAboutFault) && fault.value === typed && (fault.value = ''));
   }});
   const fault = make('input', addition, {name: 'fault'});
   fault.setAttribute('aria-label', 'A new fault');
   make('button', addition, {textContent: 'Add fault'});
   const folded = make('details', editor);
   make('summary', folded, {textContent: 'Text of the scenario'});
-  const text = make('textarea', folded, {spellcheck: false, onkeydown: event => {
+  const text = make('textarea', folded, {spellcheck: false, oninput: () => keepDraft(text.value), onkeydown: event => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) run(text.value);
   }});
   text.setAttribute('aria-label', 'Text of the scenario');
-  button(folded, 'Run', 'Ctrl+Enter', () => run(text.value));
-  stop.hidden = true;
+  const belowText = make('div', folded, {className: 'row'});
+  button(belowText, 'Run', 'Ctrl+Enter', () => run(text.value));
+  const aboutDrafts = make('div', editor, {className: 'row drafts'});
+  const problem = make('pre', document.createElement('div'), {className: 'problem', role: 'alert'});
+  [tools, text].forEach(fields => fields.addEventListener('focusout', () => waiting || fillControls()));
   const beside = make('div', area, {className: 'beside'});
   beside.append(area.querySelector('.detail'));
   const table = make('div', beside, {className: 'states'});
@@ -64,27 +67,93 @@
     make(isProblem ? 'pre' : 'span', says, {textContent: sentence});
   }
 
+  /** Shows an error above the player. */
+  function complain({error}) {
+    say(error, true);
+    says.scrollIntoView({block: 'nearest'});
+  }
+
+  function complainBelow(element, error) {
+    problem.textContent = error;
+    element.after(problem);
+    problem.scrollIntoView({block: 'nearest'});
+  }
+
+  const complainAboutFault = ({error}) => complainBelow(addition, error);
+
+  /** Shows what is wrong with a text that was run, and puts the cursor there, unless the reader has typed on. */
+  function complainAboutText({error, line, column}, yaml) {
+    folded.open = true;
+    if (line && text.value === yaml) {
+      const lines = yaml.split('\n').slice(0, line);
+      const position = [...lines.slice(0, -1), beginning(lines.at(-1), column - 1)].join('\n').length;
+      text.focus();
+      text.setSelectionRange(position, position);
+      text.scrollTop = (line - 0.5) * parseFloat(getComputedStyle(text).lineHeight) - text.clientHeight / 2;
+    }
+    complainBelow(belowText, error);
+  }
+
   function enableControls(areEnabled) {
-    document.querySelectorAll('.live :is(button, input, select, textarea)').forEach(each => each.disabled = !areEnabled && each !== stop);
+    document.querySelectorAll('.live :is(button, input, select, textarea)').forEach(each => each.disabled = !areEnabled);
+  }
+
+  // ---- drafts
+
+  /** The drafts outlast a reload of the tab, if the browser lets the page store them. */
+  function readDrafts() {
+    try {
+      return new Map(JSON.parse(sessionStorage.getItem(location.pathname)));
+    } catch {
+      return new Map();
+    }
+  }
+
+  /** Keeps a text as the draft of the present scenario. The text of the present run is no draft. */
+  function keepDraft(yaml) {
+    if (yaml === steps[at].text) drafts.delete(name); else drafts.set(name, yaml);
+    listDrafts();
+    try {
+      sessionStorage.setItem(location.pathname, JSON.stringify([...drafts]));
+    } catch {
+      onbeforeunload = event => drafts.size && event.preventDefault();
+    }
+  }
+
+  function listDrafts() {
+    aboutDrafts.replaceChildren();
+    if (drafts.has(name)) {
+      aboutDrafts.append('The text is your draft, which has not run yet.');
+      button(aboutDrafts, 'Discard the draft', 'shows the text of the present run again', () => keepDraft(text.value = steps[at].text));
+    }
+    for (const other of [...drafts.keys()].filter(each => each !== name)) {
+      button(aboutDrafts, `Back to your draft of ${other}`, 'opens that scenario', () => choose(other));
+    }
   }
 
   // ---- the worker
 
+  /** Returns a new worker, as soon as it has loaded the simulator. */
   async function boot() {
-    worker?.terminate();
     const code = await unpack(data('worker').textContent);
-    worker = new Worker(URL.createObjectURL(new Blob([code], {type: 'text/javascript'})));
+    const worker = new Worker(URL.createObjectURL(new Blob([code], {type: 'text/javascript'})));
     const files = [...live.querySelectorAll('script[data-file]')].map(each => [each.dataset.file, atob(each.textContent)]);
     const ready = new Promise((resolve, reject) => {
-      worker.onmessage = ({data: answer}) => answer.isReady ? resolve() : reject(answer.failure);
+      worker.onmessage = ({data: answer}) => answer.isReady ? resolve(worker) : reject(answer.failure);
       worker.onerror = event => reject(event.message);
     });
     worker.postMessage({wasm: await unpackAscii85(data('simulator').textContent), files});
-    await ready;
+    return ready;
+  }
+
+  function stop() {
+    booted.then(worker => worker.terminate());
+    booted = boot();
+    abort();
   }
 
   /** Unpacks a gzip file in the Ascii85 of the Java class with that name. */
-  async function unpackAscii85(text) {
+  function unpackAscii85(text) {
     const size = Math.floor(text.length * 4 / 5);
     const digits = text.replaceAll('~', '<') + 'uuuu';
     const words = new DataView(new ArrayBuffer(size + 4));
@@ -93,34 +162,41 @@
       for (let i = start; i < start + 5; i++) value = value * 85 + digits.charCodeAt(i) - 33;
       words.setUint32(start / 5 * 4, value);
     }
-    const packed = new Blob([words.buffer.slice(0, size)]);
-    return new Uint8Array(await new Response(packed.stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
+    return gunzip(new Uint8Array(words.buffer, 0, size));
   }
 
-  /** Calls a function of the simulator. */
+  /** Calls a function of the simulator. A slow call shows the time that has passed, because it may take long to report any progress. */
   function call(name, ...values) {
-    return new Promise(resolve => {
-      const begun = performance.now();
+    const begun = performance.now();
+    let share = 0;
+    const timer = setInterval(() => {
+      const percent = Math.min(99, Math.floor(100 * share));
+      progress.textContent = `Running for ${Math.round((performance.now() - begun) / 1000)} s${percent ? `: ${percent} %` : ''} `;
+      if (!running.isConnected) says.append(running);
+    }, 500);
+    return new Promise((resolve, reject) => {
       abort = () => resolve({error: 'Stopped.'});
-      worker.onmessage = ({data: answer}) => {
-        if (answer.progress === undefined) {
-          resolve(answer.result || {error: `The simulator failed: ${answer.failure}`});
-        } else if (performance.now() - begun > 300) {
-          stop.hidden = false;
-          say(`Running: ${Math.min(99, Math.floor(100 * answer.progress))} %`);
-        }
-      };
-      worker.postMessage({call: name, values});
+      booted.then(worker => {
+        worker.onmessage = ({data: answer}) => {
+          if (answer.progress === undefined) resolve(answer.result || {error: `The simulator failed: ${answer.failure}`});
+          else share = answer.progress;
+        };
+        worker.postMessage({call: name, values});
+      }, reject);
+    }).finally(() => {
+      clearInterval(timer);
+      running.remove();
     });
   }
 
-  /** Does something after all that was asked for before. */
+  /** Does something after all that was asked for before. The controls wait for the last run, because they show what it will do. */
   function next(work) {
+    waiting++;
     const done = queue.then(work).finally(() => {
-      stop.hidden = true;
       undo.disabled = at <= 0;
       redo.disabled = at >= steps.length - 1;
       choice.value = wanted ?? name;
+      if (--waiting === 0) fillControls();
     });
     queue = done.catch(error => say(String(error), true));
     return done;
@@ -133,91 +209,120 @@
     wanted = scenario;
     next(async () => {
       if (wanted !== scenario) return;
-      await execute({name: scenario, base: scenarios[scenario]});
+      await execute({name: scenario, base: scenarios[scenario] ?? drafts.get(scenario)});
       if (wanted === scenario) wanted = undefined;
     });
   }
 
   /** Runs a text. If it is valid, it becomes the next step. */
-  const run = yaml => next(() => execute({name, base: yaml}));
+  function run(yaml) {
+    const scenario = name;
+    next(() => execute({name: scenario, base: yaml}, {onError: result => complainAboutText(result, yaml)}));
+  }
 
   /** The player's buttons keep this place on the screen, although a changed run has a report of another height. */
   const bottomOfButtons = () => area.querySelector('.player .controls').getBoundingClientRect().bottom;
 
-  /** Runs the text of a scenario with settings, which mean the same as --set. */
-  async function execute({name: scenario, base, settings = {}}, step) {
+  /**
+   * Runs the text of a scenario with settings, which mean the same as --set. Returns whether that has worked.
+   *
+   * @param step the position of the run among the steps, if it was run before
+   * @param address the link that has asked for the run
+   */
+  async function execute({name: scenario, base, settings = {}}, {step, address, onError = complain} = {}) {
     const isShipped = base === scenarios[scenario] && Object.keys(menu).length > 0;
     const lines = Object.entries(settings).map(setting => setting.join('=')).join('\n');
     const result = await call('run', scenario, base, lines, isShipped ? scenario : '');
     if (result.error) {
-      folded.open = true;
-      say(result.error, true);
-      if (steps[at]) fillControls(steps[at]);
+      onError(result);
       return false;
     }
+    diagram.scenario = await packed({name: scenario, base, settings});
     const isOther = scenario !== name || String(result.groups) !== String(steps[at]?.groups);
     if (scenario !== name) group.replaceChildren();
+    if (scenario !== name && drafts.has(scenario)) folded.open = true;
     name = scenario;
     at = step ?? (steps.length = at + 1);
     steps[at] = {name, base, settings, text: result.text, seed: result.seed, loss: result.loss, groups: result.groups};
-    text.value = result.text;
-    fillControls(steps[at]);
+    if (drafts.get(name) === base && !lines) keepDraft(result.text);
+    if (!drafts.has(name) || problem.previousSibling !== belowText) problem.remove();
+    fill(text, drafts.get(name) ?? result.text);
+    listDrafts();
     const bottom = bottomOfButtons(), isChange = outcome !== '';
     whatIf.hidden = !result.comparison;
     fillTables(comparison, result.comparison && [result.comparison]);
     changedCommand.textContent = result.command + (isShipped ? '' : '  # after Save scenario');
     listFaults(result);
-    show(result, isOther);
+    show(result, isOther, address);
     if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, bottomOfButtons() - bottom);
-    await remember();
+    diagram.remember();
     return true;
   }
 
+  /** Shows a value in a field, unless the reader may be typing there. */
+  function fill(field, value) {
+    if (document.activeElement !== field) field.value = value;
+  }
+
   /** Until the reader chooses a group, the number of nodes belongs to the largest group. */
-  function fillControls(step) {
+  function fillControls(step = steps[at]) {
+    if (!step) return;
     const [chosen, size] = step.groups.find(([each]) => each === group.value) ?? step.groups.reduce((a, b) => a[1] > b[1] ? a : b);
     group.replaceChildren();
     step.groups.forEach(([value, members]) => make('option', group, {value, textContent: `× ${value}`}).dataset.size = members);
     group.hidden = step.groups.length === 1;
-    [seed.value, loss.value, group.value, count.value] = [step.seed, step.loss, chosen, size];
+    group.value = chosen;
+    fill(seed, step.seed);
+    fill(loss, step.loss);
+    fill(count, size);
+    fill(text, drafts.get(name) ?? step.text);
   }
 
-  const go = step => next(() => steps[step] && execute(steps[step], step));
+  const go = step => next(() => steps[step] && execute(steps[step], {step}));
 
   /** Such as 43 after 42, and su:1234568 after su:1234567. */
   const seedAfter = text => text.replace(/^0x.*|\d*$/i, number => BigInt.asUintN(64, BigInt(number) + 1n));
 
   /** A field that returns to its first value is no change any more. */
-  function change(values) {
+  function change(values, onError) {
     const original = steps.find(step => step.base === steps[at].base && !Object.keys(step.settings).length);
     const before = new Map(original && [['network.loss', original.loss], ...original.groups.map(([each, size]) => [`nodes.${each}.count`, String(size)])]);
     const settings = Object.entries({...steps[at].settings, ...values}).filter(([path, value]) => before.get(path) !== value);
-    return execute({...steps[at], settings: Object.fromEntries(settings)});
+    return execute({...steps[at], settings: Object.fromEntries(settings)}, {onError});
   }
 
   /** Applies the value of a field, unless it is empty or another scenario has been loaded. Afterwards, the arrow keys step again. */
   function set(settings) {
     const meant = name;
     document.activeElement.blur();
-    next(() => name === meant && Object.values(settings).every(Boolean) ? change(settings) : fillControls(steps[at]));
+    next(() => name === meant && Object.values(settings).every(Boolean) && change(settings));
   }
 
   /** Changes the faults of the scenario, and runs it. */
-  const edit = (how, value) => next(async () => {
+  async function changeFaults(how, value, onError = complain) {
     const edited = await call('edit', name, steps[at].text, steps[at].base, how, value);
-    if (edited.error) say(edited.error, true);
-    return !edited.error && change(edited.settings);
-  });
+    if (edited.error) onError(edited);
+    return !edited.error && change(edited.settings, onError);
+  }
+
+  /** Changes the faults, unless another run has replaced the run in which the reader has clicked. */
+  function edit(how, value) {
+    const meant = steps[at];
+    next(() => (steps[at] === meant || how === 'faults+' && name === meant.name) && changeFaults(how, value));
+  }
+
+  /** A button that changes the faults. It takes a double click as one click. */
+  const faultButton = (parent, label, title, act) => button(parent, label, title, event => event.detail > 1 || act());
 
   function listFaults(result) {
     fault.placeholder = result.exampleFault;
     faults.replaceChildren(result.faults.length || result.isRandom ? 'Faults' : '');
     result.faults.forEach((each, i) => {
-      const item = button(faults, '', 'remove this fault', () => edit('faults-', String(i)));
+      const item = faultButton(faults, '', 'remove this fault', () => edit('faults-', String(i)));
       make('code', item, {textContent: each});
       item.append(' ✕');
     });
-    if (result.isRandom) button(faults, 'List random faults', 'so that each can be removed', () => edit('chaos', ''));
+    if (result.isRandom) faultButton(faults, 'List random faults', 'so that each can be removed', () => edit('chaos', ''));
   }
 
   /** The nodes of the report that stand before and after the diagram. */
@@ -237,18 +342,20 @@
   }
 
   /** Replaces the report around the diagram. */
-  function show(result, isOther) {
+  function show(result, isOther, address) {
     written ??= shownReport();
     const [before, after] = reportOf(result);
     shownReport().flat().forEach(node => node.remove());
     live.before(...before);
     area.after(...after);
     document.title = document.querySelector('h1').textContent;
-    const differences = !outcome ? diagram.show(result.diagram)
-        : isOther ? diagram.show(result.diagram, false) : diagram.change(result.diagram);
+    let differences;
+    if (!outcome) diagram.show(result.diagram);
+    else if (isOther || address) diagram.show(result.diagram, address ?? new URLSearchParams());
+    else differences = diagram.change(result.diagram);
     described = '';
     states = {};
-    if (!outcome) {
+    if (!outcome || address) {
       say('Click a node to crash or restart it, or a message to lose it: the run goes on from there. Shift-click only shows a node.');
     } else {
       tell(result, differences);
@@ -264,18 +371,32 @@
     const all = changed + added + gone;
     says.append(all === 0 ? 'No message differs from the run before.'
         : `${all} message${all === 1 ? ' differs' : 's differ'} from the run before: ${changed} changed, ${added} new, ${gone} gone. `);
-    if (all) button(says, `First difference at ${(first / 1e9).toFixed(3)} s`, 'in the diagram', () => diagram.centre(first));
+    if (all) button(says, `First difference at ${clockTime(first)}`, 'in the diagram', () => diagram.centre(first));
   }
 
   // ---- the player
 
   const seconds = nanos => (nanos / 1e9).toFixed(9).replace(/\.?0+$/, '') + 's';
 
+  /** Why a node cannot crash or restart at an instant; undefined if it can. */
+  function obstacle(node, action, instant) {
+    const last = diagram.lastChange(node.name, instant);
+    if (!diagram.lastChange(node.name, Infinity)) return `${node.shownName} cannot crash: it is no running node of the scenario.`;
+    if (!last) return `${node.shownName} cannot crash at ${clockTime(instant)}, because it has not started yet. Play on, and click again.`;
+    if (action === 'crash' && last === 'crash') return `${node.shownName} is already down at ${clockTime(instant)}.`;
+    if (action === 'restart' && last !== 'crash') return `${node.shownName} has already restarted at ${clockTime(instant)}.`;
+  }
+
   /** A paused player moves on to the new fault, so that the click has a visible effect. */
-  async function toggleNode(node, nanos) {
-    const instant = Math.ceil((nanos + 1) / 1e5) * 1e5;
-    const isDone = await edit('faults+', `{at: ${seconds(instant)}, ${node.outage === 'down' ? 'restart' : 'crash'}: ${node.name}}`);
-    if (isDone && !player.drawn().isPlaying) player.seek(instant);
+  function toggleNode(node, nanos) {
+    const instant = Math.ceil((nanos + 1) / 1e5) * 1e5, action = node.outage === 'down' ? 'restart' : 'crash', meant = name;
+    next(async () => {
+      if (name !== meant) return;
+      const error = obstacle(node, action, instant);
+      if (error) return complain({error});
+      const isDone = await changeFaults('faults+', `{at: ${seconds(instant)}, ${action}: ${node.name}}`);
+      if (isDone && !player.drawn().isPlaying) player.seek(instant);
+    });
   }
 
   player.hint = 'Shift-click a node to see its state';
@@ -290,7 +411,7 @@
     described = key;
     player.extras.replaceChildren();
     if (key === 'none') return;
-    button(player.extras, `${node.outage === 'down' ? 'Restart' : 'Crash'} it now`, 'the run goes on from here',
+    faultButton(player.extras, `${node.outage === 'down' ? 'Restart' : 'Crash'} it now`, 'the run goes on from here',
         () => toggleNode(node, player.drawn().nanos));
     if (events) next(async () => {
       const fields = key === described && (await call('state', name, steps[at].text, events - 1)).states?.[node.name];
@@ -309,13 +430,13 @@
     }
     const actions = make('div', detail, {className: 'edit'});
     if (message && !steps[at].text.includes(`{lose: ${message}}`)) {
-      button(actions, 'Lose this message', 'runs the scenario without it', () => edit('faults+', `{lose: ${message}}`));
-      button(actions, 'Delay it by 100 ms', 'runs the scenario with it later',
+      faultButton(actions, 'Lose this message', 'runs the scenario without it', () => edit('faults+', `{lose: ${message}}`));
+      faultButton(actions, 'Delay it by 100 ms', 'runs the scenario with it later',
           () => edit('faults+', `{delay: {message: ${message}, by: 100ms}}`));
     }
     const node = diagram.node(event), crash = diagram.crashTime(event);
     if (crash >= 0) {
-      button(actions, `Crash ${node} now`, 'runs the scenario with a crash right after this event',
+      faultButton(actions, `Crash ${node} now`, 'runs the scenario with a crash right after this event',
           () => edit('faults+', `{at: ${seconds(crash)}, crash: ${node}}`));
     }
     showStates(event);
@@ -350,25 +471,23 @@
   // ---- what leaves the page
 
   function save() {
-    const link = make('a', live, {href: URL.createObjectURL(new Blob([steps[at].text], {type: 'text/yaml'})), download: name + '.yaml'});
+    const link = make('a', live, {href: URL.createObjectURL(new Blob([text.value], {type: 'text/yaml'})), download: name + '.yaml'});
     link.click();
     link.remove();
   }
 
-  /** Keeps the scenario in the address of the page, if it was changed. */
-  async function remember() {
-    const state = new URLSearchParams(location.hash.slice(1));
-    if (at === 0 && steps[0].text === scenarios[steps[0].name] && !state.has('scenario')) return;
-    const packed = new Blob([`${name}\t${JSON.stringify(steps[at].settings)}\n${steps[at].base}`]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-    const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-    state.set('scenario', btoa(String.fromCharCode(...bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, ''));
-    history.replaceState(null, '', '#' + state);
+  /** A scenario as a parameter of the address. The scenario that the page brings needs none. */
+  async function packed({name, base, settings}) {
+    if (name === live.dataset.first && base === scenarios[name] && !Object.keys(settings).length) return '';
+    const stream = new Blob([`${name}\t${JSON.stringify(settings)}\n${base}`]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+    const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+    return btoa(String.fromCharCode(...bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
   }
 
-  /** The name, the settings and the text of the scenario in the address, if there is one. */
-  async function recall() {
-    const packed = new URLSearchParams(location.hash.slice(1)).get('scenario');
-    if (!packed) return null;
+  /** The name, the settings and the text of the scenario in an address. Fails if the scenario is damaged. */
+  async function scenarioIn(address) {
+    const packed = address.get('scenario');
+    if (packed === null) return {name: live.dataset.first, base: scenarios[live.dataset.first]};
     const bytes = Uint8Array.from(atob(packed.replace(/-/g, '+').replace(/_/g, '/')), c => c.charCodeAt(0));
     const unpacked = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'))).text();
     const end = unpacked.indexOf('\n');
@@ -376,7 +495,22 @@
     return {name: scenario, base: unpacked.slice(end + 1), settings: JSON.parse(settings)};
   }
 
+  /** Shows the run of a link, or says why that is impossible. */
+  async function follow(address) {
+    const scenario = await scenarioIn(address).catch(() => null), isCut = String(address) !== '' && !isWhole(address);
+    let error = '';
+    if (!scenario || isCut && !address.has('scenario')) error = 'It is damaged, or was cut short. Ask for the whole link.';
+    else await execute(scenario, {address, onError: result => error = result.error});
+    if (!steps.length) await execute(await scenarioIn(new URLSearchParams()));
+    if (error) complain({error: `This page does not show the run of the link. ${error}`});
+    else if (isCut) complain({error: 'The link was cut short. This page shows its run, but not its moment.'});
+  }
+
+  diagram.onaddress = address => next(() => follow(address));
+
   async function copyLink() {
+    player.pause();
+    diagram.remember();
     try {
       await navigator.clipboard.writeText(location.href);
       say('The link is in the clipboard. It leads to this run and this moment, in this file.');
@@ -388,7 +522,7 @@
   async function open() {
     enableControls(false);
     say('Loading the simulator…');
-    await boot();
+    await (booted = boot());
     const read = async part => JSON.parse(new TextDecoder().decode(await unpack(data(part).textContent)));
     [scenarios, menu] = [await read('scenarios'), await read('menu')];
     for (const [label, names] of Object.entries(menu)) {
@@ -396,21 +530,11 @@
       names.forEach(each => make('option', family, {textContent: each, value: each}));
     }
     choice.hidden = choice.length <= 1;
-    let first = {name: live.dataset.first, base: scenarios[live.dataset.first]};
-    try {
-      first = await recall() || first;
-    } catch {
-      say('The scenario in the address of this page is damaged.', true);
-    }
-    name = first.name;
-    if (!await next(() => execute(first))) {
-      name = live.dataset.first;
-      await run(scenarios[name]);
-    }
-    await next(() => enableControls(true));
+    await follow(firstAddress);
+    next(() => enableControls(true));
   }
 
-  open().catch(error => {
+  queue = open().catch(error => {
     say(`This browser cannot run the simulator (${error}). Chromium 119, Firefox 120 and Safari 18.2 can.`, true);
   });
 })();
