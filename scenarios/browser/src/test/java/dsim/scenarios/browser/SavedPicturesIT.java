@@ -33,7 +33,9 @@ class SavedPicturesIT extends WithVisitor {
                 "measure elections --sizes 4,8",
                 "measure alpha --sizes 4,21 --bootstrap 40",
                 "sweep bully-leader-crash --vary nodes.p.count=4,8 --seeds 1..10",
-                "run bully-leader-crash"
+                "run bully-leader-crash",
+                "run arbitrage",
+                "run bitcoin --height 151 --tx 4"
             })
     void everyChartFitsAPhoneAndIsSavedWhole(String command) throws IOException, InterruptedException {
         visitor.open(command);

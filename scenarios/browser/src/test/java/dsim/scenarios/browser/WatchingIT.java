@@ -151,12 +151,13 @@ class WatchingIT extends WithVisitor {
     }
 
     @Test
-    void anOrdinaryMarketShowsItsChartFirstAndItsNearestMissInTheRing() throws IOException, InterruptedException {
+    void anOrdinaryMarketShowsItsNearestMissInTheRingAndInTheFirstFigure() throws IOException, InterruptedException {
         open("run arbitrage-slow-line --fee 2% --set expect=[]");
         visitor.photograph("ordinary-market");
 
-        assertEquals("FIGURE", visitor.read("$('figure, .player').tagName"));
-        assertEquals("true", visitor.read("text('figcaption').includes('6.25')"), "1 / 0.98³ = 1.0625");
+        assertEquals("DIV", visitor.read("$('figure, .spacetime').tagName"));
+        assertEquals("true", visitor.read("text('figcaption').includes('USD → BTC → ETH → USD')"));
+        assertEquals("true", visitor.read("text('figure ~ figure figcaption').includes('6.25')"), "1 / 0.98³ = 1.0625");
         watch("''");
         visitor.photograph("nearest-miss");
         assertEquals(

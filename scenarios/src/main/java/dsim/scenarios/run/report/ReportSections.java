@@ -43,7 +43,7 @@ final class ReportSections {
         }
     }
 
-    /** The player of a page, and the main results around it. */
+    /** The player of a page, and the main results below it. */
     List<Section> opening() {
         return opening;
     }
@@ -74,11 +74,7 @@ final class ReportSections {
 
     private void moveMainResultsToPlayer(List<Section> own) {
         List<Section> main = mainResults(own);
-        for (Section section : main) {
-            boolean precedesPlayer =
-                    section instanceof Chart && Answer.in(own).evidence().contains(section);
-            opening.add(precedesPlayer ? 0 : opening.size(), section);
-        }
+        opening.addAll(main);
         details.removeAll(main);
     }
 
