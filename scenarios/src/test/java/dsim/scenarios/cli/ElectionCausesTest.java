@@ -86,6 +86,13 @@ class ElectionCausesTest {
                 .assertSays(ExitCode.OK, "62 after p4's restart and after p7's crash", "6 after p7's restart");
     }
 
+    @ParameterizedTest
+    @CsvSource({"p6@12s, p6, p5", "p3@12s, p3, p6", "p7@30s, p7, p6"})
+    void saysWhoLeadsAfterTheUsersCrash(String crash, String crashed, String leader) {
+        answer("bully-leader-crash --loss 0% --crash " + crash)
+                .assertSays(ExitCode.OK, "after the crash of " + crashed + ", " + leader + " leads.");
+    }
+
     /** Until then, three false alarms cost 38, 15 and 31 messages. */
     @Test
     void addsUpTheFalseAlarmsAmongFewElections() {

@@ -78,9 +78,13 @@ final class RunAnswer {
      * The answer.
      *
      * @param own the answers of the run's algorithms; without one, their metrics and messages take its place
+     * @param hasOwnFaults whether the user has changed the faults, and so wants to know what follows them
      */
-    Answer with(Answer own) {
+    Answer with(Answer own, boolean hasOwnFaults) {
         List<String> onRoles = new ArrayList<>(story.winners());
+        if (hasOwnFaults && onRoles.isEmpty() && Emphasis.CONCLUSION.in(own).isEmpty()) {
+            onRoles.addAll(story.afterCrashes());
+        }
         onRoles.addAll(story.gapsAndOverlaps(isLive));
         if (rows.mayHideLastRoles()) {
             onRoles.addAll(story.ends());

@@ -28,6 +28,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.FailureStory;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.text.RunText;
+import dsim.scenarios.yaml.TreePath;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -245,7 +246,8 @@ public final class RunReport {
         if (world != World.SIMULATED && !ofCommand.sentences().isEmpty()) {
             return ofRun.only(ofCommand);
         }
-        Answer answer = ofRun.with(Answer.in(Iterables.concat(result.sections(), sections)));
+        boolean hasOwnFaults = overrides.stream().anyMatch(change -> TreePath.contains("faults", change.key()));
+        Answer answer = ofRun.with(Answer.in(Iterables.concat(result.sections(), sections)), hasOwnFaults);
         return sections.stream().anyMatch(Answer.class::isInstance)
                 ? answer
                 : answer.showing(sections.stream().filter(RunReport::isShown).toArray(Section[]::new));

@@ -15,6 +15,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.text.FaultText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +37,8 @@ final class RunStory {
 
     /** A gap or an overlap is short if it lasts less than one in so many parts of the run, and less than a second. */
     private static final int PARTS = 200;
+
+    private static final int CRASHES_MAX = 3;
 
     private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -217,6 +221,46 @@ final class RunStory {
         return Stream.concat(winners().stream(), holders).collect(ImmutableList.toImmutableList());
     }
 
+    /** For each role, a sentence on who holds it after each of the last few planned crashes. */
+    List<String> afterCrashes() {
+        List<FaultReport.Line> crashes = result.ledger().lines().stream()
+                .limit(result.plannedFaults())
+                .filter(line -> line.entry().fault().kind().takesDown()
+                        && !line.entry().isRandom()
+                        && line.affected() > 0
+                        && timeOf(line).isPresent())
+                .sorted(Comparator.comparingLong(line -> timeOf(line).getAsLong()))
+                .toList();
+        if (crashes.isEmpty()) {
+            return List.of();
+        }
+        return byRole().stream()
+                .map(periods -> crashes.stream()
+                        .skip(Math.max(0, crashes.size() - CRASHES_MAX))
+                        .map(crash -> afterCrash(crash, periods))
+                        .collect(Collectors.joining("; after ", "After ", ".")))
+                .toList();
+    }
+
+    /** Names the first single holder after a crash who keeps the role for more than a moment. */
+    private String afterCrash(FaultReport.Line crash, List<Period> periods) {
+        long nanos = timeOf(crash).getAsLong();
+        RoleChange next = periods.stream()
+                .filter(period -> period.holders() == 1
+                        && period.change().atNanos()
+                                        + period.nanos()
+                                        - Math.max(nanos, period.change().atNanos())
+                                >= shortNanos())
+                .findFirst()
+                .orElse(periods.get(periods.size() - 1))
+                .change();
+        return "the crash of " + text.names(crash.nodes()) + ", " + state(next);
+    }
+
+    private long shortNanos() {
+        return Math.min(result.virtualNanos() / PARTS, SECOND_NANOS);
+    }
+
     private List<List<Period>> byRole() {
         return Multimaps.index(result.roles(), RoleChange::role).asMap().values().stream()
                 .map(this::periods)
@@ -244,7 +288,6 @@ final class RunStory {
             changes.removeIf(
                     change -> change.atNanos() >= endNanos && change.holders().isEmpty());
         }
-        long least = Math.min(result.virtualNanos() / PARTS, SECOND_NANOS);
         List<Period> periods = new ArrayList<>();
         for (RoleChange change : changes) {
             boolean isLast = periods.size() == changes.size() - 1;
@@ -253,7 +296,7 @@ final class RunStory {
                     change,
                     Math.max(0, nanos),
                     isLast
-                            || nanos >= least
+                            || nanos >= shortNanos()
                             || change.holders().size() == 1
                             || (change.holders().isEmpty() && faults.containsKey(change.atNanos()))));
         }
