@@ -20,7 +20,8 @@ final class ImpliedEdits {
 
     /** Completes a request that has all edits of the user. An invalid request stays invalid. */
     static Request of(Request given) {
-        Request sized = SizeLimit.of(given).map(given::with).orElse(given);
+        Request counted = given.with(OmittedNodes.edits(given));
+        Request sized = SizeLimit.of(counted).map(counted::with).orElse(counted);
         Request asked = WaitingClients.laterEnd(sized)
                 .map(end -> withMovedEnd(sized, end))
                 .orElse(sized);

@@ -109,7 +109,8 @@ final class ShortSettings {
             throw new UsageException(given + ": give each group its own --nodes");
         }
         String group = equals < 0 ? largestGroup(given) : given.value().substring(0, equals);
-        return uncontradicted(given, option.path(group), values);
+        List<String> counts = Lists.transform(values, size -> OmittedNodes.count(scenario, group, size));
+        return uncontradicted(given, option.path(group), ImmutableList.copyOf(counts));
     }
 
     /** Other sizes on the command line do not change which group is meant. */

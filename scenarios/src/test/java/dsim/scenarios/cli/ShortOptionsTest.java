@@ -10,6 +10,8 @@ import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.testkit.Shell;
 import dsim.scenarios.testkit.Shell.Said;
 import dsim.scenarios.yaml.Tree;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -199,6 +201,19 @@ class ShortOptionsTest {
                 .contains(subject));
         assertFalse(
                 json("run " + BULLY + " " + plain).path("warnings").toString().contains(subject));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, p2", "2, p5", "3, p6", "6, p9"})
+    void aGroupThatOmitsNodesGetsTheTypedSize(int size, String leader) throws IOException {
+        Files.writeString(
+                directory.resolve("s.yaml"),
+                "stop: {at: 5s}\nnodes: {p: {run: bully, count: 7, without: [p1, p3, p4]}}");
+
+        JsonNode election = json("run s.yaml --nodes " + size).get("elections").get(0);
+
+        assertEquals(size, election.get("starters").asInt());
+        assertEquals(leader, election.get("leader").asString());
     }
 
     @ParameterizedTest
