@@ -103,7 +103,7 @@ public final class SettingGuess {
                         Stream.of("network.", "stop.", "chaos.").map(section -> List.of(section + key)),
                         groups.stream().map(group -> List.of("nodes." + group.name() + "." + key)),
                         Stream.of(parameters),
-                        Stream.ofNullable(SYNONYMS.get(name)).map(path -> List.of(path)))
+                        Optional.ofNullable(SYNONYMS.get(name)).stream().map(path -> List.of(path)))
                 .flatMap(Function.identity());
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class Inputs {
 
     private ImmutableList<String> arguments = ImmutableList.of();
-    private final Set<Path> read = ConcurrentHashMap.newKeySet();
+    private final Set<Path> read = Collections.newSetFromMap(new ConcurrentHashMap<>());
     private final Queue<Scenario> withPrograms = new ConcurrentLinkedQueue<>();
     private final Map<Path, ResourceLoader> loaders = new ConcurrentHashMap<>();
 

@@ -6,7 +6,7 @@ import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.LiveModeDefinition;
 import dsim.document.Command;
 import dsim.scenarios.cli.console.Console;
-import dsim.scenarios.cli.option.ParamOption;
+import dsim.scenarios.request.editing.ParamOption;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.Range;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.model.SeedRange;
+import dsim.scenarios.request.editing.ParamOption;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.Tree;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class DeclaredOptions<O extends Record> {
         this.record = record;
         this.options = ParamOption.of(record).stream()
                 .collect(ImmutableMap.toImmutableMap(
-                        param -> param.spec(ImmutableList.of(), byDefault(param)), param -> param));
+                        param -> ParamSpecs.spec(param, ImmutableList.of(), byDefault(param)), param -> param));
         options.keySet().forEach(spec::add);
     }
 
@@ -71,7 +72,7 @@ public final class DeclaredOptions<O extends Record> {
                 if (param.name().equals("seeds") && param.type() == Range.class && SeedRange.isCount(text)) {
                     text = "1.." + OptionValues.seeds(text, Long.MAX_VALUE).size();
                 }
-                given.put(param.name(), param.read(console, ModeOptions.label(option, parsed), text));
+                given.put(param.name(), new ParamReader(console, param).read(ModeOptions.label(option, parsed), text));
             }
         });
         try {

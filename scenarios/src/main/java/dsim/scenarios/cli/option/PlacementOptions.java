@@ -7,6 +7,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.live.plan.AddressFile;
 import dsim.scenarios.live.plan.LivePlan;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.request.editing.ParamOption;
 import dsim.scenarios.workspace.InputFile;
 import dsim.scenarios.workspace.UsageException;
 import java.nio.file.Files;

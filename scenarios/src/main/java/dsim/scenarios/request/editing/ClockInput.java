@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -76,21 +77,21 @@ final class ClockInput {
 
     /** The clocks of a use, each as {@code NODE=VALUE}. */
     static List<String> namedClocks(Edit.Given given, List<String> nodes) {
-        return isList(given)
-                ? Streams.zip(nodes.stream(), items(given).stream(), (node, value) -> node + "=" + value)
-                        .toList()
-                : Splitter.onPattern(",(?=[\\w-]+=)").splitToList(given.value());
+        if (!isList(given)) {
+            return Splitter.onPattern(",(?=[\\w-]+=)").splitToList(given.value());
+        }
+        List<String> values = items(given);
+        return IntStream.range(0, Math.min(nodes.size(), values.size()))
+                .mapToObj(i -> nodes.get(i) + "=" + values.get(i))
+                .toList();
     }
 
     /** Reads one use. Throws an {@code IllegalArgumentException} if it is malformed. */
     void add(Edit.Given given) {
-        if (isList(given)) {
-            checkArgument(uses.isEmpty(), "a list gives all clocks, so it must come first");
-            Streams.forEachPair(nodes.stream(), items(given).stream(), (node, value) -> add(given, node, value));
-            return;
-        }
+        checkArgument(!isList(given) || uses.isEmpty(), "a list gives all clocks, so it must come first");
         for (String clock : namedClocks(given, nodes)) {
-            checkArgument(clock.matches("[\\w-]+=[^=]+"), "expected a node and its time, as NODE=TIME");
+            checkArgument(
+                    isList(given) || clock.matches("[\\w-]+=[^=]+"), "expected a node and its time, as NODE=TIME");
             String[] parts = clock.split("=", 2);
             add(given, parts[0], parts[1]);
         }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /** Gives a scenario one node for each value in an exercise's list. */
@@ -57,9 +56,11 @@ final class NodeLists {
             nodes.add("clock" + (nodes.size() + 1) + ": "
                     + FlowText.of(List.copyOf(groups.values()).get(groups.size() - 1)));
         }
-        return count == groups.size()
-                ? List.of()
-                : List.of(Setting.of(given, "nodes", "{" + String.join(", ", nodes.subList(0, count)) + "}"));
+        return count == groups.size() ? List.of() : List.of(withNodes(nodes.subList(0, count)));
+    }
+
+    private Setting withNodes(List<String> entries) {
+        return Setting.of(given, "nodes", "{" + String.join(", ", entries) + "}");
     }
 
     /**
@@ -73,12 +74,12 @@ final class NodeLists {
                 idMax);
         Tree.Mapping process = firstGroup().copy();
         process.remove("count");
-        StringJoiner nodes = new StringJoiner(", ", "{", "}");
+        List<String> nodes = new ArrayList<>();
         for (String id : ids) {
             put(process, "identity", "[" + id + "]");
             nodes.add(PROCESS + id + ": " + FlowText.of(process));
         }
-        List<Setting> settings = new ArrayList<>(List.of(Setting.of(given, "nodes", nodes.toString())));
+        List<Setting> settings = new ArrayList<>(List.of(withNodes(nodes)));
         changed("workload", request -> {
                     put(request, "node", PROCESS + ids.get(0));
                     put(request, "else", "{running: all}");
