@@ -2,6 +2,7 @@ package dsim.algorithms.arbitrage;
 
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Lab;
+import dsim.algorithms.pricefeed.input.QuoteScript;
 
 /** The lab in which a subscriber of a price feed looks for profitable cycles with Bellman–Ford. */
 public final class ArbitrageLab {
@@ -11,7 +12,11 @@ public final class ArbitrageLab {
             .topic("forex")
             .metric("arbitrage.opportunities")
             .server("serve", "pricefeed")
-            .input("--script", "prices.csv", "your prices, in rows such as 0,EUR,USD,1.10")
+            .input(
+                    "--script",
+                    "prices.csv",
+                    "your prices, in rows such as 0,EUR,USD,1.10",
+                    new Input.Places.Table(QuoteScript::clean))
             .input("--fee", "0.1%", "what each exchange costs")
             .input("--max-age", "3s", "after which time the detector drops a price")
             .input(Input.LATENCY)

@@ -15,6 +15,8 @@ public final class RingLab {
     public static final Lab LAB = Lab.named("ring", "Bully and ring")
             .scenario("ring-process-five-starts")
             .exercises("bully-coordinator-collapses", "bully-leader-crash", "ring-leader-crash")
+            .inMenu("bully-coordinator-collapses", "the textbook's Bully")
+            .inMenu("ring-process-five-starts", "ring election")
             .topic("elections")
             .metric("election.messages")
             .input("--nodes", "6", "the number of processes: p1, p2, ...")

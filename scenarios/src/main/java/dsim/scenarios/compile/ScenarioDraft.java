@@ -1,12 +1,14 @@
 package dsim.scenarios.compile;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.fault.FaultSchedule;
 import dsim.scenarios.compile.nodes.ProgramPaths;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.yaml.Diagnostics;
+import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.ResolvedText;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
@@ -112,6 +114,22 @@ public final class ScenarioDraft {
                 "workload",
                 Stream.concat(written, scenario.drawRequests().stream().map(drawn -> value(drawn.yaml())))
                         .toList());
+    }
+
+    /**
+     * Removes what held only for the scenario from which a user has edited this draft: its question, its expectation,
+     * and its checks with {@code as-written}. What the user has rewritten stays. Another seed is no change.
+     */
+    public ScenarioDraft withoutOutdatedParts(ScenarioDraft original) {
+        ImmutableMap<String, String> changed = keys.stream()
+                .filter(key -> !key.equals(ScenarioFormat.SEED))
+                .filter(key ->
+                        !get(key).map(FlowText::of).equals(original.get(key).map(FlowText::of)))
+                .collect(ImmutableMap.toImmutableMap(key -> key, key -> ""));
+        Tree.Mapping edited = tree.copy();
+        RemovedChecks.removeFrom(edited, original.tree);
+        ScenarioDraft draft = new ScenarioDraft(edited, keys, compiler);
+        return new Changes(changed).withoutOutdatedProse(draft.withList("expect", draft.list("expect")));
     }
 
     /** Removes the sentences of the checks. */

@@ -65,8 +65,7 @@ class PlaygroundIT extends WithVisitor {
     }
 
     @Test
-    void theMenuBeginsWithTheElevenLabs() {
-        assertEquals(11, visitor.all("optgroup:first-child option").size());
+    void theMenuListsOtherScenariosBelowTheirAlgorithms() {
         assertEquals("chang-roberts", visitor.read("$('option[value=chang-roberts-all-start]').parentNode.label"));
     }
 

@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.show;
 
-import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dsim.algorithm.AlgorithmDefinition;
@@ -84,12 +83,18 @@ public final class PlaygroundCommand implements Callable<Integer> {
     }
 
     /** The labs come first, and the other scenarios follow below their algorithms. */
-    private static ImmutableListMultimap<String, String> menu(Map<String, ParseResult> scenarios) {
-        ImmutableListMultimap.Builder<String, String> menu = ImmutableListMultimap.builder();
-        Labs.scenarios().stream().filter(scenarios::containsKey).forEach(lab -> menu.put("The labs", lab));
-        Maps.filterKeys(scenarios, name -> !Labs.scenarios().contains(name))
-                .forEach((name, scenario) -> menu.put(family(scenario.orThrow()), name));
-        return menu.build();
+    private static Map<String, Map<String, String>> menu(Map<String, ParseResult> scenarios) {
+        Map<String, String> labs = new LinkedHashMap<>();
+        Labs.ALL.forEach(lab -> labs.putAll(Maps.filterKeys(lab.menu(), scenarios::containsKey)));
+        Map<String, Map<String, String>> menu = new LinkedHashMap<>();
+        if (!labs.isEmpty()) {
+            menu.put("The labs", labs);
+        }
+        Maps.filterKeys(scenarios, name -> !labs.containsKey(name))
+                .forEach((name, scenario) -> menu.computeIfAbsent(
+                                family(scenario.orThrow()), any -> new LinkedHashMap<>())
+                        .put(name, name));
+        return menu;
     }
 
     /**

@@ -1,6 +1,5 @@
 package dsim.scenarios.show.playground;
 
-import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
@@ -24,6 +23,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -149,15 +149,15 @@ public final class PlaygroundPage {
      * @param scenarios the texts of the scenarios by name; the report belongs to the first scenario
      */
     public PageProgram program(ImmutableMap<String, String> scenarios) {
-        return program(scenarios, ImmutableListMultimap.of());
+        return program(scenarios, ImmutableMap.of());
     }
 
     /**
      * The program of a page with shipped scenarios, which {@code dsim run} knows by their names.
      *
-     * @param menu the names of the scenarios below their headings
+     * @param menu for each heading, the labels of its scenarios by their names
      */
-    public PageProgram program(ImmutableMap<String, String> scenarios, ImmutableListMultimap<String, String> menu) {
+    public PageProgram program(ImmutableMap<String, String> scenarios, Map<String, Map<String, String>> menu) {
         StringBuilder element = new StringBuilder("<div class=\"live\" data-first=\"")
                 .append(HtmlEscapers.htmlEscaper()
                         .escape(scenarios.keySet().iterator().next()))
@@ -166,12 +166,14 @@ public final class PlaygroundPage {
         String worker = new String(simulator.read("runtime.js"), StandardCharsets.UTF_8) + "\n" + own("worker.js");
         data(element, "worker", base64(compressed(worker)));
         data(element, "scenarios", base64(compressed(JsonPrinter.line(scenarios))));
-        data(element, "menu", base64(compressed(JsonPrinter.line(menu.asMap()))));
+        data(element, "menu", base64(compressed(JsonPrinter.line(menu))));
         for (String file : files()) {
             data(element, "file=\"" + file + "\"", base64(content(file)));
         }
         return new PageProgram(
-                own("live.css"), element.append("</div>\n").toString(), SpaceTimePage.compact(own("live.js")));
+                own("live.css"),
+                element.append("</div>\n").toString(),
+                SpaceTimePage.compact(own("fields.js") + own("live.js")));
     }
 
     private byte[] content(String file) {

@@ -32,6 +32,10 @@
   button(tools, 'Copy link', 'leads to this run and this moment', copyLink);
   const running = make('span', document.createElement('div'), {className: 'running', ariaLive: 'off'}), progress = make('span', running);
   button(running, 'Stop', 'ends this run', stop);
+  const exercise = labFields(live, values => {
+    const meant = name;
+    next(() => name === meant && change(values));
+  });
   const says = make('div', live, {className: 'says'});
   says.setAttribute('aria-live', 'polite');
   const editor = make('div', area, {className: 'live'});
@@ -217,7 +221,12 @@
   /** Runs a text. If it is valid, it becomes the next step. */
   function run(yaml) {
     const scenario = name;
-    next(() => execute({name: scenario, base: yaml}, {onError: result => complainAboutText(result, yaml)}));
+    next(async () => {
+      const revised = await call('revise', scenario, yaml, scenarios[scenario] ?? yaml);
+      const onError = result => complainAboutText(result, yaml);
+      if (revised.error) return onError(revised);
+      await execute({name: scenario, base: revised.text}, {typed: yaml, onError});
+    });
   }
 
   /** The player's buttons keep this place on the screen, although a changed run has a report of another height. */
@@ -228,11 +237,12 @@
    *
    * @param step the position of the run among the steps, if it was run before
    * @param address the link that has asked for the run
+   * @param typed the draft from which the text comes
    */
-  async function execute({name: scenario, base, settings = {}}, {step, address, onError = complain} = {}) {
-    const isShipped = base === scenarios[scenario] && Object.keys(menu).length > 0;
+  async function execute({name: scenario, base, settings = {}}, {step, address, typed = base, onError = complain} = {}) {
+    const source = sourceOf(scenario, base);
     const lines = Object.entries(settings).map(setting => setting.join('=')).join('\n');
-    const result = await call('run', scenario, base, lines, isShipped ? scenario : '');
+    const result = await call('run', scenario, base, lines, source);
     if (result.error) {
       onError(result);
       return false;
@@ -244,19 +254,28 @@
     name = scenario;
     at = step ?? (steps.length = at + 1);
     steps[at] = {name, base, settings, text: result.text, seed: result.seed, loss: result.loss, groups: result.groups};
-    if (drafts.get(name) === base && !lines) keepDraft(result.text);
+    if (drafts.get(name) === typed && !lines) keepDraft(result.text);
     if (!drafts.has(name) || problem.previousSibling !== belowText) problem.remove();
     fill(text, drafts.get(name) ?? result.text);
     listDrafts();
     const bottom = bottomOfButtons(), isChange = outcome !== '';
     whatIf.hidden = !result.comparison;
     fillTables(comparison, result.comparison && [result.comparison]);
-    changedCommand.textContent = result.command + (isShipped ? '' : '  # after Save scenario');
+    changedCommand.textContent = result.command + (source ? '' : '  # after Save scenario');
+    exercise.show(steps[at], hasMenu() ? result.fields : [], changedCommand.textContent);
     listFaults(result);
     show(result, isOther, address);
     if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, bottomOfButtons() - bottom);
     diagram.remember();
     return true;
+  }
+
+  const hasMenu = () => Object.keys(menu).length > 0;
+
+  /** What `dsim run` calls a text: a shipped scenario, or this page with its record. Empty if the reader has to save the text. */
+  function sourceOf(scenario, base) {
+    if (base !== scenarios[scenario]) return '';
+    return hasMenu() ? scenario : command?.match(/ replay (['"]?)(.*)\1$/m)?.[2] ?? '';
   }
 
   /** Shows a value in a field, unless the reader may be typing there. */
@@ -287,7 +306,7 @@
   function change(values, onError) {
     const original = steps.find(step => step.base === steps[at].base && !Object.keys(step.settings).length);
     const before = new Map(original && [['network.loss', original.loss], ...original.groups.map(([each, size]) => [`nodes.${each}.count`, String(size)])]);
-    const settings = Object.entries({...steps[at].settings, ...values}).filter(([path, value]) => before.get(path) !== value);
+    const settings = exercise.combine(steps[at].settings, values).filter(([path, value]) => before.get(path) !== value);
     return execute({...steps[at], settings: Object.fromEntries(settings)}, {onError});
   }
 
@@ -337,6 +356,7 @@
     if (isUnchanged && name === live.dataset.first) return written;
     const page = make('template', document.createElement('div'), {innerHTML: result.report}).content;
     if (command && isUnchanged) reproduction(page).textContent = command.replace(live.dataset.first, name);
+    else if (!sourceOf(name, steps[at].base)) reproduction(page).textContent = changedCommand.textContent;
     const nodes = [...page.childNodes], middle = nodes.indexOf(page.querySelector('.spacetime'));
     return [nodes.slice(0, middle), nodes.slice(middle + 1)];
   }
@@ -525,9 +545,9 @@
     await (booted = boot());
     const read = async part => JSON.parse(new TextDecoder().decode(await unpack(data(part).textContent)));
     [scenarios, menu] = [await read('scenarios'), await read('menu')];
-    for (const [label, names] of Object.entries(menu)) {
+    for (const [label, entries] of Object.entries(menu)) {
       const family = make('optgroup', choice, {label});
-      names.forEach(each => make('option', family, {textContent: each, value: each}));
+      Object.entries(entries).forEach(([value, textContent]) => make('option', family, {value, textContent}));
     }
     choice.hidden = choice.length <= 1;
     await follow(firstAddress);
