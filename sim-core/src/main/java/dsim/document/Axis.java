@@ -28,6 +28,18 @@ public record Axis(String label, boolean isLog, OptionalDouble from, OptionalDou
         return new Axis(label, false, OptionalDouble.empty(), OptionalDouble.empty());
     }
 
+    /**
+     * Internal: the time of a run in seconds. Unlike other axes, it ends with its last value, not with a round number.
+     */
+    public static Axis time() {
+        return linear("time [s]");
+    }
+
+    /** Internal: whether this axis shows the {@link #time} of a run. */
+    public boolean isTime() {
+        return !isLog && label.equals(time().label);
+    }
+
     /** Equal steps are equal factors. */
     public static Axis log(String label) {
         return new Axis(label, true, OptionalDouble.empty(), OptionalDouble.empty());

@@ -13,6 +13,7 @@ import java.util.Optional;
  *     contain them
  * @param closing the short answer ends with these sections, so that they neither scroll off the screen nor are left out
  * @param foldAfter a page shows the sections after this section only when the reader unfolds them
+ * @param failure the failed check that each figure names
  * @param wishes the wishes that need no value
  */
 public record Presentation(
@@ -20,11 +21,17 @@ public record Presentation(
         ImmutableList<Section> mainFigures,
         ImmutableList<Section> closing,
         Optional<Section> foldAfter,
+        Optional<Failure> failure,
         ImmutableSet<Wish> wishes) {
 
     /** The presentation of a report without wishes. */
     public static final Presentation PLAIN = new Presentation(
-            ImmutableMap.of(), ImmutableList.of(), ImmutableList.of(), Optional.empty(), ImmutableSet.of());
+            ImmutableMap.of(),
+            ImmutableList.of(),
+            ImmutableList.of(),
+            Optional.empty(),
+            Optional.empty(),
+            ImmutableSet.of());
 
     /** A wish that needs no value. */
     public enum Wish {
@@ -44,7 +51,7 @@ public record Presentation(
                 .putAll(verdictWords)
                 .put(status, word)
                 .buildKeepingLast();
-        return new Presentation(words, mainFigures, closing, foldAfter, wishes);
+        return new Presentation(words, mainFigures, closing, foldAfter, failure, wishes);
     }
 
     /** Returns a copy for a partner that has answered, so that people read "no result" instead of "unreachable". */
@@ -53,21 +60,25 @@ public record Presentation(
     }
 
     public Presentation withMainFigures(Iterable<? extends Section> sections) {
-        return new Presentation(verdictWords, ImmutableList.copyOf(sections), closing, foldAfter, wishes);
+        return new Presentation(verdictWords, ImmutableList.copyOf(sections), closing, foldAfter, failure, wishes);
     }
 
     public Presentation withClosing(Iterable<? extends Section> sections) {
-        return new Presentation(verdictWords, mainFigures, ImmutableList.copyOf(sections), foldAfter, wishes);
+        return new Presentation(verdictWords, mainFigures, ImmutableList.copyOf(sections), foldAfter, failure, wishes);
     }
 
     public Presentation withFoldAfter(Section lastShown) {
-        return new Presentation(verdictWords, mainFigures, closing, Optional.of(lastShown), wishes);
+        return new Presentation(verdictWords, mainFigures, closing, Optional.of(lastShown), failure, wishes);
+    }
+
+    public Presentation withFailure(Failure first) {
+        return new Presentation(verdictWords, mainFigures, closing, foldAfter, Optional.of(first), wishes);
     }
 
     public Presentation with(Wish wish) {
         ImmutableSet<Wish> all =
                 ImmutableSet.<Wish>builder().addAll(wishes).add(wish).build();
-        return new Presentation(verdictWords, mainFigures, closing, foldAfter, all);
+        return new Presentation(verdictWords, mainFigures, closing, foldAfter, failure, all);
     }
 
     public boolean has(Wish wish) {

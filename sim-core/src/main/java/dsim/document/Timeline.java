@@ -24,6 +24,9 @@ public record Timeline(
         ImmutableList<Mark> marks)
         implements Section {
 
+    /** The name of the lane that shows the faults. */
+    public static final String FAULTS = "faults";
+
     /**
      * A state that lasts.
      *

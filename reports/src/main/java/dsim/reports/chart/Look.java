@@ -27,6 +27,11 @@ record Look(Colour colour, String dash, String outline) {
         return new Look(COLOURS[turn], DASHES[turn], OUTLINES[turn]);
     }
 
+    /** This style in another colour. */
+    Look in(Colour other) {
+        return new Look(other, dash, outline);
+    }
+
     /** Draws a line. */
     void path(Svg svg, Pen pen, String path) {
         svg.element("path", "class", pen, "d", path, "stroke", colour, "stroke-dasharray", dash);

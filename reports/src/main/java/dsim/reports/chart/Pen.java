@@ -11,6 +11,8 @@ enum Pen {
     GRID("stroke", Colour.GRID),
     AXIS("stroke", Colour.FAINT),
     RULE("stroke", Colour.FAINT, "stroke-width", 1.25, "stroke-dasharray", "5 3"),
+    FAILURE("stroke", Colour.C1, "stroke-width", 2.5),
+    FAILED("fill", Colour.C1),
     LINE("fill", "none", "stroke-width", 2, "stroke-linejoin", "round"),
     THIN("fill", "none", "stroke-width", 1.25, "stroke-linejoin", "round"),
     SPOKE("fill", "none", "stroke-width", 1.25, "opacity", 0.35),

@@ -39,11 +39,20 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
         double most = shown.length == 0 ? StrictMath.max(1, least) : shown[shown.length - 1];
         double low = StrictMath.min(least, axis.from().orElse(least));
         double high = StrictMath.max(most, axis.to().orElse(most));
-        if (!axis.isLog()) {
+        if (axis.isTime() && high > low) {
+            return linear(low, high).endingAt(high);
+        } else if (!axis.isLog()) {
             return linear(low, high);
         }
         Ticks ticks = logarithmic(low, high);
         return axis.to().isPresent() ? ticks.with(axis.to().getAsDouble()) : ticks;
+    }
+
+    private Ticks endingAt(double end) {
+        ImmutableList<Tick> before = labelled.stream()
+                .filter(tick -> share(tick.value()) <= share(end) + 1e-9)
+                .collect(ImmutableList.toImmutableList());
+        return new Ticks(isLog, low, end, before, small);
     }
 
     /** Adds a tick for a value that the axis was asked to hold. Its label replaces the labels that it would touch. */

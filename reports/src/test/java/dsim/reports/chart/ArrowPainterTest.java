@@ -14,6 +14,7 @@ import dsim.document.ArrowDiagram.Arrow;
 import dsim.document.ArrowDiagram.Arrow.Fate;
 import dsim.document.ArrowDiagram.Outage;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,10 @@ class ArrowPainterTest {
     private static final long SECOND = 1_000_000_000;
 
     private static Document drawn(List<Outage> outages, Arrow... arrows) throws Exception {
-        return ChartTest.parsed(Drawing.file(new ArrowDiagram(
-                "T", ImmutableList.of("a", "b"), ImmutableList.copyOf(arrows), ImmutableList.copyOf(outages))));
+        return ChartTest.parsed(Drawing.file(
+                new ArrowDiagram(
+                        "T", ImmutableList.of("a", "b"), ImmutableList.copyOf(arrows), ImmutableList.copyOf(outages)),
+                Optional.empty()));
     }
 
     /** The line of the first or second node. */

@@ -17,6 +17,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -49,7 +50,7 @@ class ChartTest {
 
     @Test
     void isWellFormedAndEscaped() throws Exception {
-        Document svg = parsed(Drawing.svg(everything().build(), "c1"));
+        Document svg = parsed(Drawing.svg(everything().build(), "c1", Drawing.WIDTH, Optional.empty()));
 
         assertEquals("All <shapes> & \"more\"", only(svg, "title").getTextContent());
         assertEquals("Every shape once & no <b>markup</b>", only(svg, "desc").getTextContent());
@@ -67,7 +68,7 @@ class ChartTest {
                 .level(-900, "low")
                 .build();
 
-        List<String> words = words(parsed(Drawing.svg(chart, "c")));
+        List<String> words = words(parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty())));
 
         assertTrue(
                 words.containsAll(List.of("40", "100", "near", "high (above the chart)", "low (below the chart)")),
@@ -84,7 +85,7 @@ class ChartTest {
         assertEquals(
                 List.of("--c2"),
                 Pattern.compile("--c[0-9]")
-                        .matcher(Drawing.svg(chart, "c"))
+                        .matcher(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty()))
                         .results()
                         .map(MatchResult::group)
                         .distinct()
@@ -93,11 +94,11 @@ class ChartTest {
 
     @Test
     void ignoresTheDefaultLocale() {
-        String here = Drawing.svg(everything().build(), "c");
+        String here = Drawing.svg(everything().build(), "c", Drawing.WIDTH, Optional.empty());
         Locale before = Locale.getDefault();
         try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertEquals(here, Drawing.svg(everything().build(), "c"));
+            assertEquals(here, Drawing.svg(everything().build(), "c", Drawing.WIDTH, Optional.empty()));
         } finally {
             Locale.setDefault(before);
         }
@@ -110,7 +111,7 @@ class ChartTest {
                 .with(Series.line("l", new double[] {0, 5, 10}, new double[] {1, 100, 10}))
                 .build();
 
-        Document svg = parsed(Drawing.svg(chart, "c"));
+        Document svg = parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty()));
 
         List<double[]> line = points(path(svg, "line"));
         List<Element> frame = elements(svg, "line", "axis");
@@ -131,7 +132,7 @@ class ChartTest {
                 .with(Series.points("p", new double[] {-1, 1}, new double[] {5, 5}))
                 .build();
 
-        Document svg = parsed(Drawing.svg(chart, "c"));
+        Document svg = parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty()));
 
         assertEquals(2, path(svg, "line").chars().filter(c -> c == 'M').count());
         assertEquals(1, path(svg, "mark").chars().filter(c -> c == 'M').count());
@@ -143,7 +144,7 @@ class ChartTest {
                 .with(Series.steps("s", new double[] {0, 1, 2}, new double[] {0, 1, 2}))
                 .build();
 
-        List<double[]> corners = points(path(parsed(Drawing.svg(chart, "c")), "line"));
+        List<double[]> corners = points(path(parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty())), "line"));
 
         assertEquals(5, corners.size());
         for (int i = 1; i < corners.size(); i++) {
@@ -172,7 +173,7 @@ class ChartTest {
                 .build();
 
         for (Chart chart : List.of(crowded, numbers)) {
-            List<Box> boxes = boxes(parsed(Drawing.svg(chart, "c")));
+            List<Box> boxes = boxes(parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty())));
             for (int i = 0; i < boxes.size(); i++) {
                 assertTrue(
                         boxes.get(i).left > -4 && boxes.get(i).right < 764,
@@ -197,7 +198,7 @@ class ChartTest {
                 .with(Series.points("p", x, y))
                 .with(Series.line("l", x, y))
                 .build();
-        String svg = Drawing.svg(chart, "c");
+        String svg = Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty());
 
         assertTrue(svg.length() < 150_000, () -> svg.length() + " characters");
     }
@@ -208,7 +209,8 @@ class ChartTest {
                 .with(Series.line("empty", new double[0], new double[0]))
                 .build();
 
-        assertTrue(words(parsed(Drawing.svg(chart, "c"))).contains("Nothing"));
+        assertTrue(words(parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty())))
+                .contains("Nothing"));
     }
 
     @Test
@@ -218,8 +220,16 @@ class ChartTest {
                 degrees, new PowerLawStudy.Plan(Scale.DISCRETE, OptionalDouble.of(10), 0, Seed.of(1), 1));
 
         UnaryOperator<String> shown = kind -> kind.equals("histogram")
-                ? Drawing.svg(TailCharts.histogram("h", "Degrees", "degree k", degrees, study), "c")
-                : Drawing.svg(TailCharts.survival("s", "Degrees", "degree k", degrees, study), "c");
+                ? Drawing.svg(
+                        TailCharts.histogram("h", "Degrees", "degree k", degrees, study),
+                        "c",
+                        Drawing.WIDTH,
+                        Optional.empty())
+                : Drawing.svg(
+                        TailCharts.survival("s", "Degrees", "degree k", degrees, study),
+                        "c",
+                        Drawing.WIDTH,
+                        Optional.empty());
 
         for (String kind : List.of("histogram", "survival")) {
             List<String> words = words(parsed(shown.apply(kind)));
@@ -234,7 +244,11 @@ class ChartTest {
         PowerLawStudy study = PowerLawStudy.of(
                 degrees, new PowerLawStudy.Plan(Scale.DISCRETE, OptionalDouble.of(10), 0, Seed.of(1), 1));
 
-        Document svg = parsed(Drawing.svg(TailCharts.histogram("h", "Degrees", "degree k", degrees, study), "c"));
+        Document svg = parsed(Drawing.svg(
+                TailCharts.histogram("h", "Degrees", "degree k", degrees, study),
+                "c",
+                Drawing.WIDTH,
+                Optional.empty()));
 
         List<double[]> bars = new ArrayList<>();
         NodeList paths = svg.getElementsByTagName("path");

@@ -17,6 +17,7 @@ import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Timeline;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class FigureFileTest {
     }
 
     private static Document file(Section figure) throws Exception {
-        return ChartTest.parsed(Drawing.file(figure));
+        return ChartTest.parsed(Drawing.file(figure, Optional.empty()));
     }
 
     private static GraphDiagram star(List<String> names) {
@@ -126,8 +127,8 @@ class FigureFileTest {
         Chart chart = chart("T").build();
 
         Element inFile = elements(file(chart), "path").get(0);
-        Element onPage =
-                elements(ChartTest.parsed(Drawing.svg(chart, "c")), "path").get(0);
+        Element onPage = elements(ChartTest.parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty())), "path")
+                .get(0);
 
         assertEquals("#0067a5", inFile.getAttribute("stroke"));
         assertEquals("2", inFile.getAttribute("stroke-width"));
@@ -222,6 +223,6 @@ class FigureFileTest {
 
     @Test
     void refusesASectionThatIsNoFigure() {
-        assertThrows(IllegalArgumentException.class, () -> Drawing.file(Answer.of("No.")));
+        assertThrows(IllegalArgumentException.class, () -> Drawing.file(Answer.of("No."), Optional.empty()));
     }
 }

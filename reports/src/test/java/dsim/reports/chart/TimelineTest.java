@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.document.Axis;
 import dsim.document.Timeline;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -23,7 +24,8 @@ class TimelineTest {
 
     @Test
     void hasALaneForEachNodeInOrder() throws Exception {
-        List<String> words = ChartTest.words(ChartTest.parsed(Drawing.svg(TIMELINE, "t")));
+        List<String> words =
+                ChartTest.words(ChartTest.parsed(Drawing.svg(TIMELINE, "t", Drawing.WIDTH, Optional.empty())));
 
         assertTrue(words.containsAll(List.of("Who led", "time [s]", "leader", "down", "election", "crash")));
         assertTrue(words.indexOf("p1") < words.indexOf("p2"));
@@ -31,7 +33,7 @@ class TimelineTest {
 
     @Test
     void drawsStatesWithTheirDuration() throws Exception {
-        Document svg = ChartTest.parsed(Drawing.svg(TIMELINE, "t"));
+        Document svg = ChartTest.parsed(Drawing.svg(TIMELINE, "t", Drawing.WIDTH, Optional.empty()));
 
         NodeList bars = svg.getElementsByTagName("rect");
         Element leader = (Element) bars.item(2);
@@ -51,7 +53,7 @@ class TimelineTest {
                 .mark("p1", 40, "crash")
                 .build();
 
-        List<String> words = ChartTest.words(ChartTest.parsed(Drawing.svg(late, "t")));
+        List<String> words = ChartTest.words(ChartTest.parsed(Drawing.svg(late, "t", Drawing.WIDTH, Optional.empty())));
 
         assertTrue(words.containsAll(List.of("0", "20", "80")), words.toString());
     }
@@ -62,6 +64,7 @@ class TimelineTest {
                 .lane("p1")
                 .build();
 
-        assertTrue(ChartTest.words(ChartTest.parsed(Drawing.svg(empty, "t"))).contains("p1"));
+        assertTrue(ChartTest.words(ChartTest.parsed(Drawing.svg(empty, "t", Drawing.WIDTH, Optional.empty())))
+                .contains("p1"));
     }
 }

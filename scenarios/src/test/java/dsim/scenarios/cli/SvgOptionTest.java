@@ -226,13 +226,14 @@ class SvgOptionTest {
     }
 
     @Test
-    void keepsTheReportIfTheDirectoryCannotBeCreated() throws IOException {
+    void refusesADirectoryThatCannotBeCreatedBeforeTheRun() throws IOException {
         Files.writeString(directory.resolve("file"), "");
 
         Shell.Said said = dsim(RUN + " --svg file/figures/");
 
-        said.assertSays(ExitCode.USAGE, "could not be created");
-        assertThat(said.out()).contains("PASS");
+        said.assertSays(ExitCode.USAGE, "file/figures", "is not a directory");
+        assertThat(said.out()).isEmpty();
+        assertThat(namesIn(".")).containsExactly("file");
     }
 
     @Test

@@ -42,8 +42,7 @@ class EventFilterLawTest {
             "Digest", "it is the hash of all events",
             "ElectionHistory", "it finds the cause of each message, which may be a timer or the end of a connection",
             "CycleReport", "an open gap in an exchange's prices lasts up to the last event",
-            "Maintenance", "it measures up to the last event",
-            "ConvergenceChart", "it draws up to the last event");
+            "Maintenance", "it measures up to the last event");
 
     /**
      * The folders whose checks have been tuned for speed. A check that receives every event is right too, so a new

@@ -81,7 +81,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
 
     @Override
     public ImmutableList<Section> sections() {
-        if (clocks.isEmpty()) {
+        if (clocks.isEmpty() || history.showTimesOfDay()) {
             return ImmutableList.of();
         }
         long withBounds = clocks.values().stream()
@@ -97,8 +97,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
     }
 
     private Chart chart(String key, String title, boolean hasAreas) {
-        Chart.Builder chart = Chart.titled(
-                        key, title, Axis.linear("time [s]"), Axis.linear("ahead of the correct time [ms]"))
+        Chart.Builder chart = Chart.titled(key, title, Axis.time(), Axis.linear("ahead of the correct time [ms]"))
                 .describedAs("How far each clock is ahead of the correct time")
                 .caption(caption(hasAreas));
         clocks.entrySet().stream()
@@ -116,7 +115,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
             sentences.add("The chart begins when each clock has been corrected once.");
         }
         if (clocks.size() > CLOCKS_MAX) {
-            sentences.add("Shown are " + CLOCKS_MAX + " of " + clocks.size() + " clocks.");
+            sentences.add("The chart shows the first " + CLOCKS_MAX + " of " + clocks.size() + " clocks.");
         }
         return String.join(" ", sentences.build());
     }

@@ -1,62 +1,67 @@
 package dsim.algorithms.clocks.report;
 
-import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
-import dsim.algorithm.SharedAggregates;
-import dsim.algorithms.clocks.history.ClockHistory;
 import dsim.algorithms.clocks.history.TrueClocks;
 import dsim.algorithms.clocks.history.TrueClocks.Reading;
 import dsim.algorithms.clocks.protocol.ClockObservation.ClockRead;
-import dsim.check.ReportObserver;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Numbers;
-import dsim.document.Section;
 import dsim.document.Series;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * A chart of how the clocks come together. It ends soon afterwards, because the remaining errors would be invisible at
  * its scale.
  */
-public final class ConvergenceChart implements ReportObserver {
+final class ConvergenceChart {
 
     /** The clocks are together once their spread has fallen to this share of the largest spread. */
     private static final double TOGETHER = 0.05;
 
-    private final Map<Address, List<Reading>> clocks = new TreeMap<>(TrueClocks.SCENARIO_ORDER);
+    /** Both axes are at least this long, so that they do not magnify rounding errors. */
+    private static final long NANOS_SHOWN_MIN = 1_000_000;
+
+    private final NavigableMap<Address, List<Reading>> clocks;
+    private final Comparator<Address> order;
     private final TrueClocks history;
-    private boolean hasMoreClocks;
     private double largestSpread;
     private long endNanos = Long.MAX_VALUE;
     private long nowNanos;
 
-    public ConvergenceChart(SharedAggregates run) {
-        this.history = run.of(ClockHistory.SHARED).clocks();
+    /** The addresses of a live run have no index, so its master or server comes before the followers. */
+    ConvergenceChart(TrueClocks history, Set<Address> followers) {
+        this.order = Comparator.comparingInt(Address::index)
+                .thenComparing(followers::contains)
+                .thenComparing(TrueClocks.SCENARIO_ORDER);
+        this.clocks = new TreeMap<>(order);
+        this.history = history;
     }
 
-    @Override
-    public void on(TraceEvent event) {
+    void on(TraceEvent event) {
         nowNanos = event.timeNanos();
         if (history.isFirstCorrection(event) && clocks.containsKey(event.node())) {
             endNanos = Long.MAX_VALUE; // the chart shows the first correction of each clock, however late it comes
         } else if (event.subject() instanceof ClockRead read) {
-            Reading reading = TrueClocks.reading(event, read);
-            if (reading.isTrueTimeKnown()) {
-                add(event.node(), reading);
-            }
+            add(event.node(), TrueClocks.reading(event, read));
         }
     }
 
     private void add(Address node, Reading reading) {
         if (!clocks.containsKey(node)) {
             if (clocks.size() == ClockChart.CLOCKS_MAX) {
-                hasMoreClocks = true;
-                return;
+                if (order.compare(node, clocks.lastKey()) > 0) {
+                    return;
+                }
+                clocks.pollLastEntry();
+                largestSpread = 0;
             }
             endNanos = Long.MAX_VALUE; // this clock may start after the others have come together
         }
@@ -78,26 +83,45 @@ public final class ConvergenceChart implements ReportObserver {
         }
     }
 
-    @Override
-    public ImmutableList<Section> sections() {
+    /**
+     * Draws the clocks; empty if none was corrected. Without a correct time, the chart measures from the first clock.
+     *
+     * @param result the sentences of an exercise's answer that name the resulting time
+     */
+    Optional<Chart> chart(List<String> result, long endOfRunNanos) {
         if (history.firstCorrections().isEmpty() || clocks.isEmpty()) {
-            return ImmutableList.of();
+            return Optional.empty();
+        }
+        Reading first = clocks.firstEntry().getValue().get(0);
+        boolean hasCorrectTime = first.isTrueTimeKnown() && !history.showTimesOfDay();
+        long zeroNanos = hasCorrectTime ? 0 : first.offsetNanos();
+        String zero = hasCorrectTime ? "the correct time" : clocks.firstKey().host() + "'s uncorrected clock";
+        List<String> caption = new ArrayList<>(result);
+        if (history.first().size() > clocks.size()) {
+            caption.add("The chart shows the first " + clocks.size() + " of "
+                    + history.first().size() + " clocks.");
         }
         Chart.Builder chart = Chart.titled(
                         "convergence",
                         "The clocks before and after their correction",
-                        Axis.linear("time [s]"),
-                        Axis.linear("ahead of the correct time [s]"))
-                .caption(hasMoreClocks ? "The chart shows the first " + clocks.size() + " clocks." : "");
+                        Axis.time(),
+                        Axis.linear("ahead of " + zero + " [s]").holding(0, Numbers.inSeconds(NANOS_SHOWN_MIN)))
+                .caption(String.join(" ", caption).strip());
+        long end = Math.min(endNanos, endOfRunNanos);
         clocks.forEach((node, readings) -> {
             List<Reading> toEnd = new ArrayList<>(readings);
             Reading last = readings.get(readings.size() - 1);
-            toEnd.add(new Reading(Math.min(endNanos, nowNanos), last.offsetNanos(), last.boundNanos()));
+            if (end < NANOS_SHOWN_MIN) { // without latency, the correction comes at once, and nothing would precede it
+                toEnd.add(0, new Reading(-NANOS_SHOWN_MIN, readings.get(0).offsetNanos(), Double.NaN));
+            }
+            if (history.running().containsKey(node)) {
+                toEnd.add(new Reading(Math.max(end, NANOS_SHOWN_MIN), last.offsetNanos(), Double.NaN));
+            }
             chart.with(Series.steps(
                     node.host(),
                     ClockChart.values(toEnd, each -> Numbers.inSeconds(each.timeNanos())),
-                    ClockChart.values(toEnd, each -> Numbers.inSeconds(each.offsetNanos()))));
+                    ClockChart.values(toEnd, each -> Numbers.inSeconds(each.offsetNanos() - zeroNanos))));
         });
-        return ImmutableList.of(chart.build());
+        return Optional.of(chart.build());
     }
 }

@@ -20,6 +20,7 @@ import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
 import dsim.document.Value.Estimate;
+import dsim.reports.chart.Palette;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +119,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
         List<String> sentences =
                 Lists.newArrayList(namesSize || hasRoomForCommand() ? all : Iterables.limit(all, room));
-        sentences.add("This depends on timeouts: " + timeouts(ofSize));
+        sentences.add("This depends on the timeouts, which --details lists.");
         return namesSize ? Stream.of(nodes(ofSize) + ": " + String.join(" ", sentences)) : sentences.stream();
     }
 
@@ -192,17 +193,19 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
         Multimaps.index(ofSize, LossResult::name).asMap().forEach((name, line) -> {
             List<Estimate> points = line.stream().map(value).toList();
             chart.with(Series.estimates(
-                    name,
-                    line.stream()
-                            .mapToDouble(result -> result.trial().percent().doubleValue())
-                            .toArray(),
-                    points.stream().mapToDouble(Estimate::mean).toArray(),
-                    points.stream()
-                            .mapToDouble(point -> hasInterval(point) ? point.low() : point.mean())
-                            .toArray(),
-                    points.stream()
-                            .mapToDouble(point -> hasInterval(point) ? point.high() : point.mean())
-                            .toArray()));
+                            name,
+                            line.stream()
+                                    .mapToDouble(
+                                            result -> result.trial().percent().doubleValue())
+                                    .toArray(),
+                            points.stream().mapToDouble(Estimate::mean).toArray(),
+                            points.stream()
+                                    .mapToDouble(point -> hasInterval(point) ? point.low() : point.mean())
+                                    .toArray(),
+                            points.stream()
+                                    .mapToDouble(point -> hasInterval(point) ? point.high() : point.mean())
+                                    .toArray())
+                    .withColour(Palette.ELECTIONS.numberOf(name, Lists.transform(ofSize, LossResult::name))));
         });
         return chart;
     }
@@ -213,7 +216,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     /** Both sides of the trade in 80 columns, which leave room for only one interval. */
     private Table summary(List<LossResult> ofSize) {
-        return rows(title(ofSize, "the first agreement, then the whole " + WHOLE_RUN), ofSize)
+        return rows(title(ofSize, "first agreement, then all " + WHOLE_RUN), ofSize)
                 .numbers("", "reached", result -> percent(result.agreement().mean()) + " %")
                 .numbers(
                         "",
@@ -244,7 +247,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private String title(List<LossResult> ofSize, String period) {
-        return nodes(ofSize) + ", " + Numbers.counted(runs, "run") + ": " + period + " (95 % CI)";
+        return nodes(ofSize) + ", " + Numbers.counted(runs, "run") + ", ACKs counted: " + period + " (95 % CI)";
     }
 
     private static String percent(double percent) {
@@ -288,7 +291,8 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private static Table messagesByKind(List<LossResult> ofSize) {
-        return withKinds(rows(nodes(ofSize) + ": mean number of messages until the first agreement, by kind", ofSize))
+        return withKinds(rows(
+                        nodes(ofSize) + ", ACKs counted: mean messages until the first agreement, by kind", ofSize))
                 .build();
     }
 

@@ -93,7 +93,7 @@ public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures fai
         return Chart.titled(
                         "gossip.coverage-over-time",
                         "Coverage over time",
-                        Axis.linear("time [s]"),
+                        Axis.time(),
                         Axis.linear("share").holding(0, 1))
                 .with(Series.line(
                         "gossip.coverage-over-time",

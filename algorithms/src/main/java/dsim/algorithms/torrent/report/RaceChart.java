@@ -76,7 +76,7 @@ public final class RaceChart implements ReportObserver, StateSink {
         Chart.Builder chart = Chart.titled(
                         "",
                         "The race for the file",
-                        Axis.linear("time [s]"),
+                        Axis.time(),
                         Axis.linear("share of the file [%]").holding(0, 100))
                 .caption(
                         "Each line shows the mean of a group's nodes. It reaches 100 % when the last node has the whole file.");

@@ -138,7 +138,7 @@ public final class ReplaySession implements Closeable {
                     .listening(Maps.filterValues(file.header().addresses(), address -> address.port() != 0)));
         }
         Optional<LiveFigures> figures = files.liveFigures();
-        figures.ifPresent(collector -> watchers.add(collector.listener(scenario)));
+        figures.ifPresent(collector -> collector.listeners(scenario).forEach(watchers::add));
         long begun = console.clock().read();
         ReplayedRecording run = replay.run(watchers.listeners());
         long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();

@@ -14,8 +14,10 @@ import dsim.document.Series;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Value;
+import dsim.reports.chart.Palette;
 import dsim.reports.stats.Summary;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,7 +74,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
     }
 
     private Table costs() {
-        Table.Columns<CostRow> table = table("Messages and time to agreement, as medians of the finished elections")
+        Table.Columns<CostRow> table = table("Median messages and time of the finished elections, "
+                        + (wording().hasTwoCounts() ? "ACKs only with all types" : "ACKs not counted"))
                 .numbers(
                         "",
                         "finished",
@@ -93,7 +96,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
     }
 
     private Table byType() {
-        Table.Columns<CostRow> table = table("Median messages of each type");
+        Table.Columns<CostRow> table = table("Median messages of each type"
+                + (wording().hasTwoCounts() ? ", counted or not" : ", ACKs not counted"));
         Set<String> types = new LinkedHashSet<>(types());
         rows.forEach(row -> types.addAll(row.typesExcludedByName()));
         for (String type : types) {
@@ -179,27 +183,35 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
                         "The marks show the median of the finished elections, and the whiskers their range. On these axes, a steeper line grows with a higher power of m.");
         Collection<Collection<CostRow>> byLoss =
                 Multimaps.index(rows, row -> row.setup().loss()).asMap().values();
+        List<String> names = new ArrayList<>(List.of("bully", "ring"));
+        rows.forEach(row -> names.add(label(row)));
         for (Collection<CostRow> sameLoss : byLoss) {
             List<CostRow> finished =
                     sameLoss.stream().filter(row -> total(row).isPresent()).toList();
             if (!finished.isEmpty()) {
-                chart.with(measured(finished));
+                chart.with(measured(finished).withColour(Palette.ELECTIONS.numberOf(label(finished.get(0)), names)));
             }
         }
         if (!wording().isComparable()) {
             return chart.build();
         }
         Collection<CostRow> sizes = byLoss.iterator().next();
-        return chart.with(textbook("Bully at worst, m² + m", sizes, CostRow::bully))
-                .with(textbook("ring at worst, m(2m + 1)", sizes, CostRow::ring))
+        return chart.with(textbook("Bully at worst, m² + m", sizes, CostRow::bully)
+                        .withColour(Palette.ELECTIONS.numberOf("bully", names)))
+                .with(textbook("ring at worst, m(2m + 1)", sizes, CostRow::ring)
+                        .withColour(Palette.ELECTIONS.numberOf("ring", names)))
                 .build();
+    }
+
+    private String label(CostRow row) {
+        return row.setup().lossText().map(loss -> loss + " loss").orElse(name);
     }
 
     private Series measured(List<CostRow> finished) {
         List<Summary> messages =
                 finished.stream().flatMap(row -> total(row).stream()).toList();
         return Series.estimates(
-                finished.get(0).setup().lossText().map(loss -> loss + " loss").orElse(name),
+                label(finished.get(0)),
                 values(finished, CostRow::size),
                 values(messages, Summary::median),
                 values(messages, Summary::min),

@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
 import dsim.algorithm.Deployment;
+import dsim.algorithms.election.history.Handovers;
 import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
@@ -38,18 +39,26 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
     private final Set<Address> stopped = new HashSet<>();
     private final ReportedLinks links = new ReportedLinks();
     private final LeaderReadings leaders;
+    private final Handovers handovers;
 
     ProgramAppearances(Deployment<ProgramSettings> run) {
         leaders = new LeaderReadings(run.groups());
+        handovers = new Handovers(LeaderChecks.handoverNanos(run));
         run.nodes().forEach(node -> programs.put(node, new Facts()));
     }
 
     @Override
     public ImmutableMap<Address, Appearance> apply(TraceEvent event) {
-        if (!TraceSink.STATE_CHANGES.contains(event.kind()) || event.subject() instanceof ProgramObservation.Output) {
+        boolean isChange = TraceSink.STATE_CHANGES.contains(event.kind())
+                && !(event.subject() instanceof ProgramObservation.Output);
+        if (isChange) {
+            leaders.on(event);
+        }
+        boolean wasOverdue = handovers.isOverdue();
+        handovers.advance(event.timeNanos(), leaders.likely().claimants());
+        if (!isChange && wasOverdue == handovers.isOverdue()) {
             return ImmutableMap.of();
         }
-        leaders.on(event);
         Address node = event.node();
         if (event.kind() == TraceEvent.Kind.CRASH && programs.containsKey(node)) {
             programs.put(node, new Facts());
@@ -129,7 +138,9 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         } else if (facts.locks.stream().anyMatch(lock -> holders(lock) > 1)) {
             return appearance.wrong(holding + " beside another node");
         } else if (leaders.holders().size() > 1 && leaders.holders().contains(node)) {
-            return appearance.wrong("leads beside another leader");
+            return handovers.isOverdue()
+                    ? appearance.wrong("leads beside another leader")
+                    : appearance.group("takes part in a handover", Meaning.PENDING);
         } else if (leader.filter(this::isOutdated).isPresent()) {
             return appearance.wrong("follows a node that does not lead");
         } else if (followed.equals(Optional.of(WatchRule.NONE)) && holding.isEmpty() && facts.decision.isEmpty()) {

@@ -6,13 +6,15 @@ import com.google.common.primitives.Doubles;
 import dsim.actor.Address;
 import dsim.algorithm.MetricDefinition;
 import dsim.document.ArrowDiagram;
+import dsim.document.ArrowDiagram.Arrow;
 import dsim.document.Axis;
 import dsim.document.Chart;
 import dsim.document.Numbers;
 import dsim.document.Section;
 import dsim.document.Series;
 import dsim.document.Timeline;
-import dsim.fault.FaultReport;
+import dsim.fault.FaultKind;
+import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.NodeSpan;
@@ -24,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The charts of a run: roles and faults over time, messages over time, delays, and metrics that are curves. */
@@ -39,7 +42,6 @@ final class RunCharts {
     /** The ratio of largest to smallest delay from which the axis is logarithmic. */
     private static final double LOG_FROM = 50;
 
-    private static final String FAULTS = "faults";
     private static final String FLOW = "Messages over time";
 
     private final RunResult result;
@@ -76,10 +78,10 @@ final class RunCharts {
     }
 
     /** The figures for files. If the messages get no arrows, they get their chart, even if they are few. */
-    ImmutableList<Section> figures() {
+    ImmutableList<Section> figures(UnaryOperator<String> names) {
         ImmutableList.Builder<Section> figures = ImmutableList.builder();
         if (!observed.arrows().isEmpty()) {
-            return figures.add(arrows()).addAll(sections()).build();
+            return figures.add(arrows(names)).addAll(sections()).build();
         }
         figures.addAll(Iterables.filter(sections(), Timeline.class));
         if (!observed.sent().isEmpty()) {
@@ -88,10 +90,19 @@ final class RunCharts {
         return figures.addAll(sections()).build();
     }
 
-    private ArrowDiagram arrows() {
+    private ArrowDiagram arrows(UnaryOperator<String> nameOf) {
+        ImmutableList<Arrow> arrows = observed.arrows().stream()
+                .map(arrow -> new Arrow(
+                        arrow.type(),
+                        nameOf.apply(arrow.from()),
+                        nameOf.apply(arrow.to()),
+                        arrow.sentNanos(),
+                        arrow.endNanos(),
+                        arrow.fate()))
+                .collect(ImmutableList.toImmutableList());
         Set<String> names = new LinkedHashSet<>();
-        lanes().forEach(node -> names.add(node.host()));
-        observed.arrows().forEach(arrow -> names.addAll(List.of(arrow.from(), arrow.to())));
+        lanes().stream().filter(nodes()::contains).forEach(node -> names.add(node.host()));
+        arrows.forEach(arrow -> names.addAll(List.of(arrow.from(), arrow.to())));
         Set<String> ordered = new LinkedHashSet<>();
         nodes().stream().map(Address::host).filter(names::contains).forEach(ordered::add);
         ordered.addAll(names);
@@ -100,15 +111,11 @@ final class RunCharts {
                 .map(span -> new ArrowDiagram.Outage(
                         span.node().host(), span.fromNanos(), Math.min(span.toNanos(), result.virtualNanos())))
                 .collect(ImmutableList.toImmutableList());
-        return new ArrowDiagram(
-                "Messages between the nodes", ImmutableList.copyOf(ordered), observed.arrows(), outages);
+        return new ArrowDiagram("Messages between the nodes", ImmutableList.copyOf(ordered), arrows, outages);
     }
 
     private Timeline timeline() {
-        Timeline.Builder line = Timeline.titled(
-                        "roles",
-                        "Roles and faults",
-                        Axis.linear("time [s]").holding(0, Numbers.inSeconds(StrictMath.max(result.virtualNanos(), 1))))
+        Timeline.Builder line = Timeline.titled("roles", "Roles and faults", wholeRun())
                 .caption("Which node had which role or was down, and the faults.");
         Set<Address> shown = lanes();
         shown.forEach(node -> line.lane(node.host()));
@@ -122,22 +129,20 @@ final class RunCharts {
                         span.state());
             }
         }
-        for (FaultReport.Line fault : result.ledger().lines()) {
-            if (fault.entry().when().isPresent() && fault.armedAtNanos().isEmpty()) {
-                continue;
+        for (FaultPeriod fault : FaultPeriod.in(result.ledger())) {
+            FaultKind kind = fault.kind();
+            double from = Numbers.inSeconds(fault.from());
+            if (kind.scope() == FaultKind.Scope.LINKS && kind.mayLast()) {
+                line.span(Timeline.FAULTS, from, StrictMath.min(end, Numbers.inSeconds(fault.to())), kind.toString());
+            } else if (fault.line().affected() > 0) {
+                line.mark(Timeline.FAULTS, from, kind.toString());
             }
-            String text = fault.entry().text();
-            String kind = text.contains(" ") ? text.substring(0, text.indexOf(' ')) : text;
-            double at = Numbers.inSeconds(
-                    fault.armedAtNanos().orElse(fault.entry().at().toNanos()));
-            fault.entry()
-                    .lasting()
-                    .ifPresentOrElse(
-                            lasting -> line.span(
-                                    FAULTS, at, StrictMath.min(end, at + Numbers.inSeconds(lasting.toNanos())), kind),
-                            () -> line.mark(FAULTS, at, kind));
         }
         return line.build();
+    }
+
+    private Axis wholeRun() {
+        return Axis.time().holding(0, Numbers.inSeconds(StrictMath.max(result.virtualNanos(), 1)));
     }
 
     private List<Address> nodes() {
@@ -147,11 +152,15 @@ final class RunCharts {
                 .toList();
     }
 
-    /** The nodes to show: all if they are few, otherwise those that held a role or were down. */
+    /**
+     * The nodes to show: all if they are few, otherwise those that held a role or were down. In a live run, another
+     * program may hold a role too.
+     */
     private Set<Address> lanes() {
-        List<Address> all = nodes();
+        Set<Address> all = new LinkedHashSet<>(nodes());
+        result.roles().forEach(change -> all.addAll(change.holders()));
         if (all.size() <= LANES_MAX) {
-            return new LinkedHashSet<>(all);
+            return all;
         }
         Set<Address> some = new LinkedHashSet<>();
         result.roles().forEach(change -> some.addAll(change.holders()));
@@ -192,7 +201,7 @@ final class RunCharts {
         Chart.Builder chart = Chart.titled(
                         "flow",
                         title,
-                        Axis.linear("time [s]"),
+                        wholeRun(),
                         Axis.linear("messages per second").holding(0, 0))
                 .caption("Messages sent, by type" + moreTypes() + ".");
         types().stream().limit(TYPES_MAX).forEach(type -> {
@@ -227,11 +236,7 @@ final class RunCharts {
                 .toArray();
         double[] y = Doubles.toArray(measured.parts().values());
         if (measured.unit() == MetricDefinition.Unit.RATIO) {
-            return Chart.titled(
-                            name,
-                            name,
-                            Axis.linear("time [s]"),
-                            Axis.linear("share").holding(0, 1))
+            return Chart.titled(name, name, Axis.time(), Axis.linear("share").holding(0, 1))
                     .with(Series.line(name, x, y))
                     .build();
         }

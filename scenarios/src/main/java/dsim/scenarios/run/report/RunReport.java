@@ -13,6 +13,7 @@ import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Facts.Fact;
+import dsim.document.Failure;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
 import dsim.document.Presentation;
@@ -33,6 +34,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Builds the report of one run, simulated or live: question, timeline, checks and metrics. */
@@ -124,9 +126,14 @@ public final class RunReport {
 
     /** Adds charts of what a timeline has observed. */
     public RunReport charts(RunTimeline timeline) {
+        return charts(timeline, UnaryOperator.identity());
+    }
+
+    /** Adds charts in which a function names the addresses of other programs. */
+    public RunReport charts(RunTimeline timeline, UnaryOperator<String> names) {
         RunCharts drawn = new RunCharts(result, timeline);
         charts = drawn.sections();
-        figures = drawn.figures();
+        figures = drawn.figures(names);
         return this;
     }
 
@@ -179,12 +186,17 @@ public final class RunReport {
                 Optional.of(metrics.data(foundNumbers)),
                 ImmutableList.copyOf(next),
                 Optional.empty(),
-                presentation(metrics));
+                presentation(metrics, verdict.status()));
     }
 
-    private Presentation presentation(ReportMetrics metrics) {
+    private Presentation presentation(ReportMetrics metrics, Status status) {
         Presentation ofFigures =
                 Presentation.PLAIN.withMainFigures(Iterables.concat(result.sections(), sections, figures));
+        Optional<Verdict> failed = FailureStory.firstFailure(result);
+        if (status == Status.FAIL && failed.isPresent()) {
+            ofFigures = ofFigures.withFailure(
+                    new Failure(failed.get().name(), failed.get().atNanos()));
+        }
         boolean hasUselessAnswer = unreachable.isPresent() && metrics.hasReceived() && !hasEarlierResult;
         return hasUselessAnswer ? ofFigures.withAnsweringPartner() : ofFigures;
     }

@@ -6,7 +6,8 @@ import dsim.check.Verdict;
 import dsim.codec.ByteSink;
 import dsim.document.Numbers;
 import dsim.document.SpaceTime;
-import dsim.fault.FaultReport;
+import dsim.fault.FaultKind;
+import dsim.fault.plan.FaultPeriod;
 import dsim.scenarios.run.NodeSpan;
 import dsim.scenarios.run.RoleChange;
 import dsim.scenarios.run.RunResult;
@@ -151,13 +152,12 @@ final class SpaceTimeSection {
                     role.state()));
         }
         FaultText words = new FaultText(result.scenario());
-        for (FaultReport.Line fault : result.ledger().lines()) {
-            fault.armedAtNanos().ifPresent(from -> {
-                long lasting =
-                        fault.entry().lasting().map(each -> each.toNanos()).orElse(0L);
-                spans.add(
-                        new SpaceTime.Span("", from, Math.min(from + lasting, result.virtualNanos()), words.of(fault)));
-            });
+        for (FaultPeriod fault : FaultPeriod.in(result.ledger())) {
+            // The row of a node shows how long the node is down.
+            boolean isBar = fault.kind().scope() == FaultKind.Scope.LINKS
+                    || fault.entry().lasting().isPresent();
+            long to = isBar ? Math.min(fault.to(), result.virtualNanos()) : fault.from();
+            spans.add(new SpaceTime.Span("", fault.from(), to, words.of(fault.line())));
         }
         return spans.build();
     }
