@@ -35,7 +35,10 @@ import java.util.stream.Stream;
 /** Replays one saved run up to an instant, and reports its state there. */
 public final class MomentReplay {
 
+    /** The time that the user has asked for. */
     private final long nanos;
+
+    private final long lastNanos;
     private final Moment moment;
 
     /** A replay that is identical as far as its sentence says. */
@@ -43,7 +46,8 @@ public final class MomentReplay {
 
     public MomentReplay(Scenario scenario, boolean isLive, long nanos) {
         this.nanos = nanos;
-        this.moment = new Moment(scenario, isLive, nanos);
+        this.lastNanos = RunText.lastInstantOf(nanos);
+        this.moment = new Moment(scenario, isLive, lastNanos);
     }
 
     /**
@@ -57,7 +61,7 @@ public final class MomentReplay {
             return Optional.empty();
         }
         run.stored().results().number(Results.Key.of("virtualNanos")).ifPresent(end -> requireBefore((long) end));
-        VerifiedPrefix prefix = new VerifiedPrefix(run.record(), nanos);
+        VerifiedPrefix prefix = new VerifiedPrefix(run.record(), lastNanos);
         again.listener(moment).listener(prefix);
         RunResult finished = isWhole
                 ? again.explain()
@@ -93,7 +97,7 @@ public final class MomentReplay {
         MomentReport state = new MomentReport(moment, result, nodes);
         List<Verdict> failed = failures(result);
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
-        diagram.ifPresent(player -> sections.add(Opening.at(player, nanos)));
+        diagram.ifPresent(player -> sections.add(Opening.at(player, Math.max(nanos, moment.lastEventNanos()))));
         sections.add(new Value.Fields(
                         () -> ImmutableMap.of("untilNanos", nanos, "failed", Lists.transform(failed, Verdict::name)))
                 .asSection());
@@ -119,12 +123,12 @@ public final class MomentReplay {
     private List<Verdict> failures(RunResult result) {
         List<ExpectationSpec> claims = result.scenario().claims();
         return IntStream.range(0, result.verdicts().size())
-                .filter(i -> nanos >= result.virtualNanos()
+                .filter(i -> lastNanos >= result.virtualNanos()
                         || i >= claims.size()
                         || claims.get(i) instanceof ExpectationSpec.Always
                         || claims.get(i).timeAllowed().isPresent())
                 .mapToObj(result.verdicts()::get)
-                .filter(verdict -> !verdict.holds() && Math.min(verdict.atNanos(), result.virtualNanos()) <= nanos)
+                .filter(verdict -> !verdict.holds() && Math.min(verdict.atNanos(), result.virtualNanos()) <= lastNanos)
                 .toList();
     }
 }

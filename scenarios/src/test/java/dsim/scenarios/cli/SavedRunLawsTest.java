@@ -88,7 +88,7 @@ class SavedRunLawsTest {
                     }
                 })
                 .explain());
-        long nanos = Math.max(1, sendings.get(sendings.size() / 2));
+        long nanos = sendings.get(sendings.size() / 2) | 1; // a whole millisecond would include later events
 
         JsonNode moment = json("replay saved --until " + nanos + "ns");
 

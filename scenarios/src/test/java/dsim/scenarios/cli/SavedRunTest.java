@@ -260,6 +260,25 @@ class SavedRunTest {
         dsim("replay saved --node p9").assertSays(ExitCode.USAGE, "p9");
     }
 
+    /** Reports print 62.5 ms as 0.062 s, and 187.5 ms as 0.188 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "5000.05ms, 5s, down",
+        "5000.05ms, 5000000000ns, down",
+        "5000.499999ms, 5000ms, down",
+        "5000.500001ms, 5s, running",
+        "5000.05ms, 5.00001s, running",
+        "5062.5ms, 5.062s, down",
+        "5187.5ms, 5.187s, running"
+    })
+    void aTimeInWholeMillisecondsIncludesTheEventsThatPrintSo(String crash, String until, String state) {
+        dsim(RUN + " --set faults=[] --crash p1@" + crash + " --until 6s --out saved");
+
+        assertEquals(
+                state,
+                json("replay saved --until " + until).at("/nodes/0/state").asString());
+    }
+
     @Test
     void aCheckFailsOnlyFromItsMomentOn() {
         JsonNode check = json(RUN + " --partition p1@10s+10s --set faults=[] --out saved")

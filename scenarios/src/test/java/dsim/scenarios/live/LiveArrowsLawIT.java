@@ -159,7 +159,8 @@ class LiveArrowsLawIT {
         for (int i = 0; i < INSTANTS && !arrived.isEmpty(); i++) {
             Arrow chosen = arrived.get(i * arrived.size() / INSTANTS);
             // The export moves simultaneous events apart by nanoseconds, and steps are microseconds apart.
-            long nanos = chosen.arrivalNanos().get(0) - 1000;
+            // An odd time is no whole millisecond, which would include later events.
+            long nanos = (chosen.arrivalNanos().get(0) - 1000) | 1;
             Multiset<String> expected = HashMultiset.create();
             arrived.stream()
                     .filter(arrow -> arrow.sentNanos() <= nanos)

@@ -30,6 +30,7 @@ import dsim.scenarios.replay.Verification;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.record.BrokenRecordException;
+import dsim.scenarios.run.text.RunText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,14 +72,14 @@ public final class ReplaySession implements Closeable {
     /** Shows a record at an instant. If the replay differs, this method prints and returns nothing. */
     public OptionalInt stopAt(long nanos, RecordedRun run) throws IOException {
         MomentReplay moment = new MomentReplay(scenario, false, nanos);
-        narrateUntil(nanos);
+        narrateUntil(RunText.lastInstantOf(nanos));
         return show(moment, moment.replay(run, watchers.hasPage(), watchers.newRun()));
     }
 
     /** Like {@link #stopAt(long, RecordedRun)}, for a live run. */
     public OptionalInt stopAt(long nanos, RecordingFile file) throws IOException, BrokenRecordException {
         MomentReplay moment = new MomentReplay(scenario, true, nanos);
-        narrateUntil(nanos);
+        narrateUntil(RunText.lastInstantOf(nanos));
         return show(moment, moment.replay(file, watchers.listeners()));
     }
 

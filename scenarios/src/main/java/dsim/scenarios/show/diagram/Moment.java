@@ -68,6 +68,8 @@ public final class Moment implements GroupPicture {
     /** The id of the latest arrival. One write can arrive as several messages with the same id. */
     private long lastArrival;
 
+    private long lastEventNanos;
+
     /** Creates the state after all events up to and including an instant. */
     public Moment(Scenario scenario, boolean isLive, long nanos) {
         this.isLive = isLive;
@@ -97,6 +99,7 @@ public final class Moment implements GroupPicture {
             }
             return;
         }
+        lastEventNanos = event.timeNanos();
         if (node != null) {
             update(node, resolved);
         }
@@ -181,6 +184,11 @@ public final class Moment implements GroupPicture {
     @Override
     public boolean readsSizes() {
         return false;
+    }
+
+    /** The time of the last event that belongs to this state. */
+    public long lastEventNanos() {
+        return lastEventNanos;
     }
 
     /** The messages between the nodes that were sent and have not arrived, the oldest first. */
