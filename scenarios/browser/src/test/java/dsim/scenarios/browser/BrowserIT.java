@@ -46,11 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("packaged")
 class BrowserIT {
 
-    private static final List<String> CHROMIUM =
-            List.of("--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage");
-
-    private static final List<String> FIREFOX = List.of("--headless", "--no-remote", "--profile");
-
     private static final String DIRECTORY = "dsim/scenarios/browser/";
 
     /**
@@ -170,7 +165,7 @@ class BrowserIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"chromium chromium-browser google-chrome chrome", "firefox firefox-esr"})
+    @ValueSource(strings = {"chromium chromium-browser google-chrome chrome", Firefox.NAMES})
     void computesTheSameDigestsAsTheJvm(String names, @TempDir Path profile) throws Exception {
         Optional<Path> browser = Visitor.program(names);
         assumeTrue(browser.isPresent(), "no browser is installed of " + names);
@@ -197,13 +192,17 @@ class BrowserIT {
             exchange.close();
         });
         server.start();
-        boolean isFirefox = browser.toString().contains("firefox");
-        List<String> command = new ArrayList<>(List.of(browser.toString()));
-        command.addAll(isFirefox ? FIREFOX : CHROMIUM);
-        command.add(isFirefox ? profile.toString() : "--user-data-dir=" + profile);
-        command.add("http://127.0.0.1:" + server.getAddress().getPort() + "/" + DIRECTORY);
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder launcher = browser.toString().contains("firefox")
+                ? Firefox.launcher(browser, profile)
+                : new ProcessBuilder(
+                        browser.toString(),
+                        "--headless=new",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--user-data-dir=" + profile);
+        launcher.command().add("http://127.0.0.1:" + server.getAddress().getPort() + "/" + DIRECTORY);
+        Process process = launcher.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         List<String> results = new ArrayList<>();

@@ -32,6 +32,18 @@ import org.openqa.selenium.logging.LogType;
 /** Uses dsim's pages in Chromium with real keys and a real pointer. Scripts only read the page, and scroll it. */
 final class Visitor implements AutoCloseable {
 
+    static final String IS_LOADED = "!document.querySelector('.plot canvas:not([aria-label]), .live input:disabled')";
+
+    /** The digest that the report on a page shows. */
+    static final String DIGEST =
+            "[...document.querySelectorAll('dt')].find(each => each.textContent === 'digest').nextSibling.textContent";
+
+    /** Declares the functions that expressions may call. */
+    static final String FUNCTIONS = """
+        const $ = selector => document.querySelector(selector), text = selector => $(selector)?.textContent ?? '';
+        const drawn = () => diagrams[0].player.drawn(), visible = () => diagrams[0].visible();
+        """;
+
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final ChromeDriver browser;
@@ -73,8 +85,14 @@ final class Visitor implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Opens the page that a command of dsim writes. Each command runs only once. */
+    /** Opens the page that a command of dsim writes. */
     void open(String command) throws IOException, InterruptedException {
+        resize(1280);
+        visit(page(directory, command).toUri().toString());
+    }
+
+    /** The page that a command of dsim writes. Each command runs only once in a directory. */
+    static Path page(Path directory, String command) throws IOException, InterruptedException {
         Path page = directory.resolve(command.replaceAll("\\W+", "-") + ".html");
         if (!Files.exists(page)) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
@@ -89,8 +107,7 @@ final class Visitor implements AutoCloseable {
                     .waitFor();
             assertTrue(Files.exists(page), Files.readString(output));
         }
-        resize(1280);
-        visit(page.toUri().toString());
+        return page;
     }
 
     /** What the command that has run last has printed. */
@@ -101,7 +118,17 @@ final class Visitor implements AutoCloseable {
     void visit(String address) {
         browser.get("about:blank");
         browser.get(address);
-        sees("!document.querySelector('.plot canvas:not([aria-label]), .live input:disabled')");
+        sees(IS_LOADED);
+    }
+
+    /** Opens an address in the present tab, as if it were pasted there. */
+    void paste(String address) {
+        browser.get(address);
+    }
+
+    void reload() {
+        browser.navigate().refresh();
+        sees(IS_LOADED);
     }
 
     void resize(int width) {
@@ -121,10 +148,7 @@ final class Visitor implements AutoCloseable {
 
     /** The value of an expression as a string. It may call {@code $} and {@code text} with a selector, {@code drawn} and {@code visible}. */
     String read(String expression) {
-        return String.valueOf(browser.executeScript("""
-            const $ = selector => document.querySelector(selector), text = selector => $(selector)?.textContent ?? '';
-            const drawn = () => diagrams[0].player.drawn(), visible = () => diagrams[0].visible();
-            return String(""" + expression + ")"));
+        return String.valueOf(browser.executeScript(FUNCTIONS + "return String(" + expression + ")"));
     }
 
     double number(String expression) {
@@ -143,7 +167,7 @@ final class Visitor implements AutoCloseable {
         await("a change of " + expression, () -> !read(expression).equals(before));
     }
 
-    private static void await(String what, BooleanSupplier hasHappened) {
+    static void await(String what, BooleanSupplier hasHappened) {
         long start = System.nanoTime();
         while (!hasHappened.getAsBoolean()) {
             assertTrue(System.nanoTime() - start < PATIENCE.toNanos(), "waited in vain for " + what);
