@@ -36,8 +36,9 @@ final class TextWidth {
     /** Makes a text fit a width, by replacing its middle with an ellipsis. Names often differ only at their ends. */
     static String shortened(String words, double size, double widthMax) {
         String shown = words;
-        for (int kept = words.length() / 2; kept > 0 && of(shown, size) > widthMax; kept--) {
-            shown = words.substring(0, kept) + "…" + words.substring(words.length() - kept);
+        int[] letters = words.codePoints().toArray();
+        for (int kept = letters.length / 2; kept > 0 && of(shown, size) > widthMax; kept--) {
+            shown = new String(letters, 0, kept) + "…" + new String(letters, letters.length - kept, kept);
         }
         return shown;
     }

@@ -15,19 +15,34 @@ function kindOf(run, {event, text}) {
 /** A stage, such as a hop of a lookup, is shown together with the step to which it leads. */
 const leadsOn = (steps, i) => steps[i].event < 0 && steps[i + 1]?.at === steps[i].at;
 
+/** The first event of the chain of messages that has led to an event. Usually, it is a timer. */
+function firstCause(run, event) {
+  while (run.kinds[run.kind[event]] !== 'timer' && cause(run, event) >= 0) event = cause(run, event);
+  return event;
+}
+
+/** The steps in which a node gains or loses a role. A lost role also needs the step that has set it off, such as a false alarm. */
+function stepsOfRoles(run, steps) {
+  const spans = run.spans.filter(span => span.node), keyOfEvent = event => `${run.nodes[run.node[event]]} ${run.time[event]}`;
+  const gains = new Set(spans.map(span => `${span.node} ${span.from}`)), losses = new Set(spans.map(span => `${span.node} ${span.to}`));
+  const local = steps.filter(({event}) => event >= 0 && run.isLocal(event)), byKey = groupBy(local, step => keyOfEvent(step.event));
+  const losing = local.filter(step => losses.has(keyOfEvent(step.event)));
+  return new Set([...local.filter(step => gains.has(keyOfEvent(step.event))), ...losing,
+    ...losing.map(step => byKey.get(keyOfEvent(firstCause(run, step.event)))?.[0])]);
+}
+
 /**
  * For each step, how often its kind has occurred since the latest fault began or ended. Some steps always count as new: all steps up to a
- * failure, the steps in which a node gains or loses a role, a step with a new kind of stage, and the last step.
+ * failure, the steps of roles, a step with a new kind of stage, and the last step.
  */
 function countRepetitions(run, steps) {
   const faults = run.spans.filter(span => !span.node).flatMap(span => [span.from, span.to]).sort((a, b) => a - b);
-  const roles = new Set(run.spans.filter(span => span.node).flatMap(({node, from, to}) => [`${node} ${from}`, `${node} ${to}`]));
+  const ofRoles = stepsOfRoles(run, steps);
   const failure = run.marks.findLast(mark => mark.isFailure)?.at ?? -1, seen = new Map();
   const counts = steps.map((step, i) => {
     const key = `${first(faults.length, k => faults[k] > step.at)} ${kindOf(run, step)}`, count = seen.get(key) ?? 0;
-    const changesRole = run.isLocal(step.event) && roles.has(`${run.nodes[run.node[step.event]]} ${step.at}`);
     seen.set(key, count + 1);
-    return step.at <= failure || changesRole || i === steps.length - 1 ? 0 : count;
+    return step.at <= failure || ofRoles.has(step) || i === steps.length - 1 ? 0 : count;
   });
   for (let i = 0; i < steps.length; i++) if (leadsOn(steps, i) && !counts[i]) counts[i + 1] = 0;
   for (let i = steps.length - 1; i >= 0; i--) if (leadsOn(steps, i)) counts[i] = counts[i + 1];

@@ -25,5 +25,6 @@ class TextWidthTest {
         assertEquals("0123…6789", TextWidth.shortened("0123456789", 100, 629));
         assertEquals("01…89", TextWidth.shortened("0123456789", 100, 351));
         assertEquals("0…9", TextWidth.shortened("0123456789", 100, 1));
+        assertEquals("😀…😀", TextWidth.shortened("😀😀😀😀", 100, 1));
     }
 }
