@@ -154,7 +154,7 @@ class TrueFiguresTest {
 
     /** p2 leads from 2 s on, and p1 resigns at 2.5 s or at 6 s. A handover may take 1 s. */
     @ParameterizedTest
-    @CsvSource({"2.5, 2.2s, 0, takes part in a handover", "6, 4.2s, 1, leads beside another leader"})
+    @CsvSource({"2.5, 2.2s, 0, is one of several leaders", "6, 4.2s, 1, leads beside another leader"})
     void marksTwoLeadingProgramsAsWrongOnlyAfterTheHandover(
             double resignation, String moment, int exitCode, String category) throws IOException {
         ScriptedNodes.assumePython();
@@ -163,7 +163,7 @@ class TrueFiguresTest {
             if sys.argv[1] == '1':
                 print('I lead'); time.sleep(%s); print('I follow')
             else:
-                time.sleep(2); print('I lead'); time.sleep(2)
+                time.sleep(2); print('I lead'); time.sleep(2); print('still here')
             time.sleep(99)
             """.replace("%s", String.valueOf(resignation)));
         Files.writeString(directory.resolve("lab.yaml"), """

@@ -140,7 +140,7 @@ final class ProgramAppearances implements Function<TraceEvent, Map<Address, Appe
         } else if (leaders.holders().size() > 1 && leaders.holders().contains(node)) {
             return handovers.isOverdue()
                     ? appearance.wrong("leads beside another leader")
-                    : appearance.group("takes part in a handover", Meaning.PENDING);
+                    : appearance.group("is one of several leaders", Meaning.PENDING);
         } else if (leader.filter(this::isOutdated).isPresent()) {
             return appearance.wrong("follows a node that does not lead");
         } else if (followed.equals(Optional.of(WatchRule.NONE)) && holding.isEmpty() && facts.decision.isEmpty()) {
