@@ -60,7 +60,7 @@ class SavedPicturesIT extends WithVisitor {
             assertTrue(visitor.read("[...document.querySelectorAll('text')].map(each => each.textContent)")
                     .startsWith(texts.get(i)));
             visitor.sees(HAS_WHOLE_TEXTS);
-            visitor.sees("getComputedStyle($('.axis')).stroke !== 'none'");
+            visitor.sees("getComputedStyle($('.axis') ?? $('.mark')).stroke !== 'none'");
         }
     }
 
