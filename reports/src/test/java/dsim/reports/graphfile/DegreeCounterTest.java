@@ -52,6 +52,20 @@ class DegreeCounterTest {
         assertEquals(3, graph.edges());
     }
 
+    @Test
+    void knowsWhichNumbersAreNodes() {
+        DegreeCounter graph = new DegreeCounter();
+
+        graph.edge("3", "10");
+
+        assertEquals(
+                List.of(3, 10),
+                IntStream.range(0, 30)
+                        .boxed()
+                        .filter(n -> graph.has(n.toString()))
+                        .toList());
+    }
+
     /** Names such as 7, 07 and 7x belong to different nodes. */
     private static String name(int node) {
         return List.of("", "0", "").get(node % 3) + node / 3 + (node % 3 == 2 ? "x" : "");

@@ -1,6 +1,7 @@
 package dsim.reports.graphfile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,6 +66,7 @@ class MarkupReadersTest {
             GML     | graph [ node [ id 1 graphics [ id 7 ] ] edge [ target 2 w [ source 8 ] source "1" ] ] | 1 1
             GML     | graph[node[id 1 label"] edge ["]~# node [ id 3 ]~edge[source 1 target 2]] | 1 1
             GML     | graph [ node [ id 1 label "a \\"b\\" c" path "C:\\"~] edge [ source 1 target 2 ] ] | 1 1
+            GML     | graph [ node [ id 1 label "12\\" disk" ] edge [ source 1 target 2 ] ] | 1 1
             GML     | graph [ node [ id 1 fill #FF0000 ] edge [ source 1 target 2 ] ] ] | 1 1
             DOT     | STRICT Graph "my graph" { node [shape=box; w=1][x]; rankdir=LR; a -- b -- c } | 1 1 2
             DOT     | graph { {a b} -- {c; {d}} -- e } | 2 2 2 3 3
@@ -103,6 +105,34 @@ class MarkupReadersTest {
                 .getMessage();
 
         assertTrue(message.contains(expected), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            GRAPHML | <graphml><graph edgedefault='directed'><edge source='a' target='b'/></graph></graphml> | directed
+            GEXF | <gexf><graph defaultedgetype='directed'><edge source='a' target='b'/></graph></gexf> | directed
+            GEXF | <gexf><graph><edge source='a' target='b'/></graph></gexf> | undirected
+            GML | graph [ directed 1 edge [ source 1 target 2 ] ] | directed
+            GML | graph [ directed 0 multigraph 1 edge [ source 1 target 2 ] ] | undirected
+            DOT | digraph { a -> b } | directed
+            DOT | graph { a -- b } | undirected
+            """)
+    void reportTheDirection(GraphFormat format, String file, String direction) {
+        String summary = read(format, file).summary();
+
+        assertTrue(summary.startsWith(format.title() + ", " + direction + ":"), summary);
+    }
+
+    @Test
+    void sayIfGraphsAreMerged() {
+        String graph = "<graph><edge source='a' target='b'/></graph>";
+
+        assertFalse(read(GraphFormat.GRAPHML, "<graphml>" + graph + "</graphml>")
+                .summary()
+                .contains("graph merged"));
+        assertTrue(read(GraphFormat.GRAPHML, "<graphml>" + graph + graph + "</graphml>")
+                .summary()
+                .contains("2 graphs"));
     }
 
     @Test
