@@ -176,7 +176,7 @@ class ElectionsUnderLossTest {
 
         assertTrue(report.get("next").get(0).asString().contains("coordinator-within=20ms"));
         assertTrue(report.get("next").get(2).asString().contains("coordinator-within=" + millis + "ms"));
-        assertTrue(report.get("answer").toString().contains(" " + millis + " ms"));
+        assertTrue(report.get("notes").toString().contains(" " + millis + " ms"));
     }
 
     @Test
