@@ -13,6 +13,7 @@ import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
 import dsim.algorithms.gossip.protocol.Liveness;
+import dsim.algorithms.gossip.wire.LabMessage;
 import dsim.document.Numbers;
 import dsim.document.Table;
 import dsim.trace.TraceEvent;
@@ -80,6 +81,12 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
             spread.follow(event.node());
         }
         spread.on(event);
+        if (event.kind() == TraceEvent.Kind.DELIVER
+                && event.subject() instanceof LabMessage.Register request
+                && event.peer().name().contains(":")) { // another program calls from a temporary port
+            return ImmutableMap.of(
+                    event.peer(), Appearance.of("").name(request.peer().toString()));
+        }
         return changed.isEmpty() ? spread.news(event.timeNanos()) : changed;
     }
 
