@@ -16,9 +16,12 @@ class UncountedMessagesTest {
     private final UncountedMessages uncounted = new UncountedMessages();
 
     private void send(String from, String to, String type) {
+        on(TraceEvent.Kind.SEND, from, to, type);
+    }
+
+    private void on(TraceEvent.Kind kind, String from, String to, String type) {
         Payload message = new Payload(type, type, ByteString.empty(), true);
-        uncounted.on(new TraceEvent()
-                .set(TraceEvent.Kind.SEND, 0, Address.of(from, 1), Address.of(to, 1), message, 1, 0, ""));
+        uncounted.on(new TraceEvent().set(kind, 0, Address.of(from, 1), Address.of(to, 1), message, 1, 0, ""));
     }
 
     @Test
@@ -96,6 +99,30 @@ class UncountedMessagesTest {
 
         assertEquals(List.of(), uncounted.countedAnswers());
         assertFalse(uncounted.isCostInDoubt());
+    }
+
+    @Test
+    void marksOnlyTheUnknownReplyToAnElection() {
+        send("p1", "p2", "BEAT");
+        assertTrue(uncounted.lacksStart());
+        send("p2", "p1", "STOP");
+        assertFalse(uncounted.isUnknownReply());
+
+        send("p1", "p2", "ELECTION");
+        assertFalse(uncounted.lacksStart());
+        send("p2", "p1", "STOP");
+        assertTrue(uncounted.isUnknownReply());
+    }
+
+    @Test
+    void expectsARingToPassOverAPeerWhoseAcknowledgementWasLost() {
+        send("p1", "p2", "ELECTION");
+        send("p2", "p1", "REPLY");
+        on(TraceEvent.Kind.DROP, "p2", "p1", "REPLY");
+        send("p1", "p3", "ELECTION");
+        send("p3", "p1", "REPLY");
+
+        assertEquals(List.of(), uncounted.countedAnswers());
     }
 
     @Test
