@@ -264,6 +264,7 @@
     changedCommand.textContent = result.command + (source ? '' : '  # after Save scenario');
     exercise.show(steps[at], hasMenu() ? result.fields : [], changedCommand.textContent);
     listFaults(result);
+    if (waiting <= 1) fillControls(); // they may need a further row, which the player must allow for
     show(result, isOther, address);
     if (isChange && (scrollY > 0 || !isOther)) scrollBy(0, bottomOfButtons() - bottom);
     diagram.remember();
