@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -25,12 +24,6 @@ class TypedTextIT extends WithVisitor {
         visitor.resize(1280, 800);
         choose("bully-leader-crash");
         visitor.read("$('.live details').open = true");
-    }
-
-    /** The tests share a tab, in which a draft would stay. */
-    @AfterEach
-    void forgetDrafts() {
-        visitor.read("sessionStorage.clear()");
     }
 
     private void choose(String scenario) {

@@ -29,6 +29,12 @@ abstract class WithVisitor {
         visitor = new Visitor(temporary);
     }
 
+    /** The tests share a tab, in which a draft would stay. */
+    @AfterEach
+    void forgetDrafts() {
+        visitor.read("location.protocol === 'file:' && sessionStorage.clear()");
+    }
+
     @AfterEach
     void assertNoErrors() {
         assertEquals(List.of(), visitor.errors());
