@@ -9,6 +9,7 @@ import dsim.document.RingDiagram.Link;
 import dsim.document.RingDiagram.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -26,7 +27,9 @@ class RingDiagramTest {
                         "finger",
                         ImmutableList.of(0, 1, 2),
                         "way"),
-                "r"));
+                "r",
+                Drawing.WIDTH,
+                Optional.empty()));
     }
 
     @Test
