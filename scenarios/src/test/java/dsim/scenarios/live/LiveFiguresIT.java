@@ -8,6 +8,7 @@ import dsim.scenarios.testkit.Figure;
 import dsim.scenarios.testkit.Running;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,31 @@ class LiveFiguresIT {
                 (Figure.number(chart.text("1000"), "y") - Figure.number(chart.text("3000"), "y")) / 2000;
         assertThat((zeroY - markY) / pixelsPerSecond).isCloseTo(correction, within(10.0));
         assertThat(lanes(figure("server.svg"))).hasSize(2);
+    }
+
+    @Test
+    void drawsTheCorrectionOfAMaster() throws IOException {
+        try (Running master = shell.start(words("serve berkeley --port 0 --every 200ms --svg master.svg"))) {
+            shell.runUntil("corrects", words("live berkeley 127.0.0.1:" + master.port() + " --offset=-40s"));
+        }
+
+        assertThat(figure("master.svg").texts()).contains("The clock before and after its correction");
+        assertThat(figure("master.svg").prose()).containsPattern("back by (19|20)\\.");
+    }
+
+    @Test
+    void namesThePeerOfASeedByTheAddressAtWhichItListens() throws IOException {
+        String address;
+        try (Running seed = shell.start(words("live gossip-seed --listen 127.0.0.1:0 --svg seed.svg"))) {
+            Files.writeString(directory.resolve("config.txt"), "127.0.0.1:" + seed.port() + "\n");
+            try (Running peer =
+                    shell.start(words("live gossip-peer --listen 127.0.0.1:0 --seeds config.txt --dialect degrees"))) {
+                address = "127.0.0.1:" + peer.port();
+                peer.prints("has joined");
+            }
+        }
+
+        assertThat(lanes(figure("seed.svg"))).containsExactly("seed", address);
     }
 
     @Test

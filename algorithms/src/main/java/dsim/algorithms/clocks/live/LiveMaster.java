@@ -32,6 +32,7 @@ public final class LiveMaster implements AdvisingObserver {
 
     private final Map<Address, Offsets> slaves = new LinkedHashMap<>();
     private Duration allCorrections = Duration.ZERO;
+    private final CorrectionChart chart = new CorrectionChart();
     private final CourseMaster.Config config;
     private final BerkeleyWorking round = new BerkeleyWorking(new CourseRounds());
 
@@ -52,6 +53,7 @@ public final class LiveMaster implements AdvisingObserver {
         round.rounds().follow(event);
         if (event.subject() instanceof ClockObservation.Corrected corrected) {
             allCorrections = allCorrections.plus(corrected.by());
+            chart.add(event.timeNanos(), allCorrections);
         } else if (event.subject() instanceof ClockObservation.OffsetSeen seen
                 && (slaves.size() < SLAVES_MAX || slaves.containsKey(seen.node()))) {
             slaves.merge(
@@ -82,13 +84,11 @@ public final class LiveMaster implements AdvisingObserver {
                 .build();
         Table working = round.columns().build();
         Table shown = ClockTables.firstRows(round.hasRound() ? working : table);
-        return ImmutableList.of(
-                table,
-                working,
-                Answer.of(
-                                round.averageInWords().orElse(""),
-                                "The master would set its own clock " + LiveClock.shift(allCorrections)
-                                        + "; the machine's clock is unchanged.")
-                        .showing(shown));
+        String result = "The master would set its own clock " + LiveClock.shift(allCorrections)
+                + "; the machine's clock is unchanged.";
+        Answer answer = Answer.of(round.averageInWords().orElse(""), result).showing(shown);
+        return round.hasRound()
+                ? ImmutableList.of(table, working, chart.chart(result), answer)
+                : ImmutableList.of(table, working, answer);
     }
 }
