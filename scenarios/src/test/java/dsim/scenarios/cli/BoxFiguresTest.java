@@ -170,6 +170,21 @@ class BoxFiguresTest {
         assertThat(caption()).contains("12 of 16 currencies");
     }
 
+    @Test
+    void drawsALongCycleWholeAndNothingElse() throws Exception {
+        StringBuilder rows = new StringBuilder("0,AAA,ZZZ,2\n");
+        for (int i = 0; i < 14; i++) {
+            rows.append("0,AA" + (char) ('A' + i) + ",AA" + (char) ('A' + (i + 1) % 14) + ",1.01\n");
+        }
+        writePrices(rows.toString());
+
+        draw("live arbitrage --offline prices.csv --search bellman-ford");
+
+        assertThat(arrows()).hasSize(14);
+        assertThat(texts()).doesNotContain("ZZZ");
+        assertThat(caption()).contains("14 of 15 currencies").doesNotContain("most pairs");
+    }
+
     /** The bytes of a hash are displayed in reverse order. */
     private static String parent(String left, String right) {
         byte[] both = HexFormat.of().parseHex(right + left);
@@ -261,6 +276,32 @@ class BoxFiguresTest {
             assertThat(new BigInteger(digits, 16).compareTo(new BigInteger(target, 16)))
                     .isEqualTo(cell.startsWith("✓") ? -1 : 1);
         }
+    }
+
+    @Test
+    void speaksOfTheLinkOfTheNextBlockOnlyIfItHasSeenThatBlock() throws Exception {
+        Files.write(
+                directory.resolve("genesis.bin"),
+                BitcoinNetwork.MAIN.genesis().toBytes().toByteArray());
+
+        draw("live bitcoin --offline genesis.bin --height 0");
+        assertThat(texts()).doesNotContain("block link to");
+
+        draw("run bitcoin --height 151");
+        assertThat(texts()).contains("block link to");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"arbitrage", "chord", "gossip"})
+    void namesTheFailedCheckInEachFigureOfAPage(String lab) throws IOException {
+        Shell.in(directory)
+                .run("run", lab, "--set", "expect=[{at: end, metric: messages.sent, max: 0}]", "--html", "page.html")
+                .assertSays(ExitCode.FAILED);
+
+        String[] parts = Files.readString(directory.resolve("page.html")).split("<figure>", -1);
+        assertThat(List.of(parts).subList(1, parts.length))
+                .isNotEmpty()
+                .allMatch(part -> part.substring(0, part.indexOf("</figure>")).contains(" fails at "));
     }
 
     /** The nodes of this scenario accept what dsim rejects. */

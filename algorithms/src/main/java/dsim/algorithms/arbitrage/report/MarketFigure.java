@@ -137,7 +137,7 @@ final class MarketFigure {
                 "Currencies and exchange rates",
                 caption
                         + (links.size() > steps.size() ? " A grey line is a quoted pair." : "")
-                        + omission(boxes.size(), !route.isEmpty()),
+                        + omission(boxes.size(), route.size()),
                 ImmutableList.copyOf(boxes.values()),
                 links);
     }
@@ -184,12 +184,14 @@ final class MarketFigure {
         return ImmutableList.<Link>builder().addAll(lines).addAll(arrows).build();
     }
 
-    private String omission(int shown, boolean hasCycle) {
+    private String omission(int shown, int inCycle) {
         if (shown >= pairs.keySet().size() && !hasMoreCurrencies) {
             return "";
         }
         return " The figure shows only " + shown + " of " + (hasMoreCurrencies ? "more than " : "")
-                + Numbers.grouped(pairs.keySet().size()) + " currencies: " + (hasCycle ? "the cycle, and " : "")
-                + "the currencies with the most pairs.";
+                + Numbers.grouped(pairs.keySet().size()) + " currencies: "
+                + (shown == inCycle
+                        ? "the cycle."
+                        : (inCycle > 0 ? "the cycle, and " : "") + "the currencies with the most pairs.");
     }
 }

@@ -125,7 +125,11 @@ final class TamperingFigure {
         String target = start(tampering.original().header().target().digits(), digits);
         add(new Box(rootX, y - ROW / 2, 0, Tone.HEADING, "Does the root", "in the header", "match?"));
         add(new Box(hashX, y - ROW / 2, 0, Tone.HEADING, "Does the hash", "meet the target", target + "?"));
-        add(new Box(nextX, y - ROW / 2, 0, Tone.HEADING, "Does the next", "block link to", "this hash?"));
+        add(
+                next.isPresent()
+                        ? new Box(nextX, y - ROW / 2, 0, Tone.HEADING, "Does the next", "block link to", "this hash?")
+                        : new Box(
+                                nextX, y - ROW / 2, 0, Tone.HEADING, "Is the hash", "unchanged for", "a next block?"));
         Hash256 linked =
                 next.map(BlockHeader::previous).orElse(tampering.original().hash());
         for (Variant version : versions) {
@@ -167,7 +171,7 @@ final class TamperingFigure {
                 + (tampering.variant(Step.WITNESS_FIXED).isPresent()
                         ? "The repair of the witness commitment changes the coinbase, and so one sibling. "
                         : "")
-                + (next.isEmpty() ? "dsim has seen no next block, and assumes that it links to the original. " : "")
+                + (next.isEmpty() ? "dsim has seen no next block, so it compares with the original hash. " : "")
                 + "The marks are dsim's own checks, not the verdict of a peer. "
                 + (tampered.last().isValid()
                         ? "dsim finds no violation in " + repaired + " itself"
