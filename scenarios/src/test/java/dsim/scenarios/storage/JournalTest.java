@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableMap;
 import dsim.random.Seed;
+import dsim.scenarios.program.Checker;
+import dsim.scenarios.program.process.RunState;
 import dsim.scenarios.replay.JournalReport;
 import dsim.scenarios.run.record.JsonReader;
 import dsim.scenarios.run.seeds.RunSummary;
@@ -30,9 +32,13 @@ class JournalTest {
     }
 
     private static RunSummary run(int seed) throws Exception {
+        return run(seed, "α");
+    }
+
+    private static RunSummary run(int seed, String metric) throws Exception {
         return RunSummary.parse(JsonReader.object("""
-            {"seed": %d, "verdict": "pass", "digest": "d", "events": 7, "virtualNanos": 9, "failed": [], "metrics": {"α": 2.5}}
-            """.formatted(seed)));
+            {"seed": %d, "verdict": "pass", "digest": "d", "events": 7, "virtualNanos": 9, "failed": [], "metrics": {"%s": 2.5}}
+            """.formatted(seed, metric)));
     }
 
     private void store(int... seeds) throws Exception {
@@ -62,6 +68,18 @@ class JournalTest {
             assertEquals(Optional.of(run(2)), journal.find(POINT, Seed.of(2)));
             assertEquals(Optional.empty(), journal.find("other", Seed.of(2)));
         }
+    }
+
+    @Test
+    void offersNoRunThatDependsOnFilesWhichItsKeyDoesNotCover() throws Exception {
+        List<String> metrics = List.of("messages.sent", RunState.UNHASHED, Checker.UNHASHED);
+        try (Journal journal = Journal.open(file(), BUILD, false)) {
+            for (int seed = 1; seed <= metrics.size(); seed++) {
+                journal.keep(POINT, run(seed, metrics.get(seed - 1)));
+            }
+        }
+
+        assertEquals(List.of(1), storedSeeds());
     }
 
     @Test
