@@ -38,7 +38,8 @@ class FoundCyclesTest {
             49 | GBP | 2 | false | 1
             49 | EUR | 2 | true  | 1
             """)
-    void leavesOutOnlyACycleThatTheRestOfItsTableEnds(int size, String base, long micros, boolean isStale, int counted) {
+    void leavesOutOnlyACycleThatTheRestOfItsTableEnds(
+            int size, String base, long micros, boolean isStale, int counted) {
         deliver(size, quote(2, "USD", "EUR", 1));
         observe(new CycleFound(cycle(1.2)));
         deliver(1, quote(micros, base, "USD", 1));
