@@ -24,7 +24,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The main figure of the arbitrage lab: the currencies on a circle, their quoted pairs, and one cycle as arrows. */
 final class MarketFigure {
@@ -147,9 +146,10 @@ final class MarketFigure {
      */
     private List<List<Currency>> arcs(List<Currency> route) {
         List<Currency> shown = ImmutableList.copyOf(Iterables.concat(route, othersThan(route)));
-        List<List<Currency>> arcs = Stream.<List<Currency>>generate(ArrayList::new)
-                .limit(Math.max(1, route.size()))
-                .toList();
+        List<List<Currency>> arcs = new ArrayList<>();
+        for (int i = 0; i < Math.max(1, route.size()); i++) {
+            arcs.add(new ArrayList<>());
+        }
         for (int i = 0; i < shown.size(); i++) {
             arcs.get(i % arcs.size()).add(shown.get(i));
         }
