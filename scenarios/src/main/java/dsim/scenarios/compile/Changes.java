@@ -73,7 +73,7 @@ public record Changes(ImmutableMap<String, String> values) {
                 .filter(edit -> edit.author() == Edit.Author.USER)
                 .map(Edit::given)
                 .distinct()
-                .forEach(given -> words.addAll(given.words()));
+                .forEach(given -> words.addAll(given.shortened().words()));
         until(edits).ifPresent(end -> words.add("--until", end));
         Command typed = new Command(words.build());
         return heading()

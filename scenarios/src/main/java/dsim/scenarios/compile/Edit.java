@@ -1,5 +1,6 @@
 package dsim.scenarios.compile;
 
+import com.google.common.base.Ascii;
 import dsim.scenarios.compile.nodes.StartType;
 import dsim.scenarios.yaml.Diagnostic;
 import dsim.scenarios.yaml.Diagnostics;
@@ -25,6 +26,8 @@ public final class Edit {
     /** An option with its value as the user has typed them, such as {@code --crash p2@20s}. */
     public record Given(String option, String value) {
 
+        private static final int SHOWN_MAX = 300;
+
         /** Whether the user has typed a path of the scenario. */
         public boolean namesPath() {
             return option.equals(SET) || option.equals(VARY);
@@ -34,9 +37,14 @@ public final class Edit {
             return List.of(option, value);
         }
 
+        /** The option as a heading or a message shows it. A pasted table would hide what follows, so it is cut. */
+        public Given shortened() {
+            return new Given(option, Ascii.truncate(value, SHOWN_MAX, "..."));
+        }
+
         @Override
         public String toString() {
-            return option + " " + value;
+            return option + " " + shortened().value;
         }
     }
 
