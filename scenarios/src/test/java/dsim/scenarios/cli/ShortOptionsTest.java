@@ -203,6 +203,20 @@ class ShortOptionsTest {
                 json("run " + BULLY + " " + plain).path("warnings").toString().contains(subject));
     }
 
+    /** Each of these entries has an {@code else}, which is meant for a node that a smaller count removes. */
+    @ParameterizedTest
+    @CsvSource({
+        "chord-lab, workload[0].node, 80",
+        "chord-join-and-query, workload[2].node, m3",
+        "gossip-lab, faults[0].crash, pear3"
+    })
+    void noOtherNodeStandsInForAMisspeltNode(String scenario, String path, String name) {
+        Said said = dsim("run " + scenario + " --set " + path + "=" + name);
+
+        assertEquals(2, said.exitCode());
+        assertTrue(said.err().contains("'" + name + "'"), said.err());
+    }
+
     @ParameterizedTest
     @CsvSource({"1, p2", "2, p5", "3, p6", "6, p9"})
     void aGroupThatOmitsNodesGetsTheTypedSize(int size, String leader) throws IOException {

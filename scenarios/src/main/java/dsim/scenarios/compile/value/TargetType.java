@@ -95,14 +95,6 @@ public final class TargetType extends ValueType<Target> {
                 : FlowText.of(written);
     }
 
-    /** Whether a name stands for no node, group or role. */
-    public static boolean isUnknown(String name, Scope scope) {
-        return scope.nodes(name).isEmpty()
-                && !scope.roles().contains(name)
-                && !name.equals(LAST_CRASHED)
-                && !name.equals(TRIGGER);
-    }
-
     /** The nodes or the role with a name. */
     private static Optional<Target> named(Tree.Leaf leaf, Scope scope) {
         String name = leaf.text();
