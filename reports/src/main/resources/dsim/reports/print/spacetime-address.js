@@ -9,6 +9,9 @@ const firstAddress = readAddress();
 /** Whether an address has its last parameter. Otherwise, it is empty or was cut short. */
 const isWhole = address => Number(address.get('to')) > Number(address.get('from'));
 
+const CUT_LINK = 'The link was cut short. This page shows its run, but not its moment.';
+const isCut = address => String(address) !== '' && !isWhole(address);
+
 /**
  * Writes the address of a view.
  *

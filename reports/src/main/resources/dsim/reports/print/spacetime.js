@@ -7,6 +7,7 @@ function spaceTime(root, link = () => {}) {
   const COMPARED = 3e5; // the most events of runs that are compared
   const heading = root.previousElementSibling?.closest('h2')?.textContent; // tells the diagrams of a comparison apart
   root.replaceChildren();
+  const cutLink = make('p', root, {className: 'cut-link', role: 'alert', hidden: true, textContent: CUT_LINK});
   const player = createPlayer(root, isPaper => screen.colours(isPaper), followPlayer);
   const tools = make('div', root, {className: 'row tools'});
   const search = make('input', tools, {type: 'search', placeholder: 'Search, such as type:Election from:p3 drop:yes'});
@@ -97,6 +98,7 @@ function spaceTime(root, link = () => {}) {
   }
 
   function recall(address) {
+    cutLink.hidden = !isCut(address) || !!document.querySelector('.live'); // a page with the simulator also checks the run of the link
     if (!view.run || !isWhole(address)) return;
     recallView(address, view, go, player);
     search.value = view.query;

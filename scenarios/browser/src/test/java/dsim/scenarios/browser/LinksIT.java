@@ -2,6 +2,7 @@ package dsim.scenarios.browser;
 
 import static dsim.scenarios.browser.Visitor.DIGEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -82,6 +83,19 @@ class LinksIT extends WithVisitor {
         visitor.changes(DIGEST, () -> visitor.paste(link));
 
         assertEquals(linked, visitor.read(MOMENT));
+    }
+
+    @Test
+    void aPageWithoutTheSimulatorSaysThatItsLinkWasCutShort() throws IOException, InterruptedException {
+        visitor.open("run bully-leader-crash");
+        String link = addressAfterSteps(4);
+        assertFalse(visitor.find(".cut-link").isDisplayed());
+
+        visitor.visit(link.substring(0, link.indexOf("&step")));
+        assertTrue(visitor.find(".cut-link").isDisplayed());
+
+        visitor.changes(MOMENT, () -> visitor.paste(link));
+        assertFalse(visitor.find(".cut-link").isDisplayed());
     }
 
     @Test
