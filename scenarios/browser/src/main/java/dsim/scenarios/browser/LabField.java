@@ -75,6 +75,7 @@ record LabField(Input input) {
                 "meaning", input.meaning(),
                 "isTable", input.places() instanceof Places.Table,
                 "mayRepeat", mayRepeat(),
-                "mayCountNodes", mayCountNodes());
+                "mayCountNodes", mayCountNodes(),
+                "isFault", ShortOption.named(input.option()).filter(ShortOption::isFault).isPresent());
     }
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.browser;
 
+import static dsim.scenarios.browser.Visitor.DIGEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,8 +23,6 @@ import org.openqa.selenium.Keys;
 /** Types exercises into the playground, and compares the page with the command line. */
 class ExercisesIT extends WithVisitor {
 
-    private static final String DIGEST =
-            "[...document.querySelectorAll('dt')].find(each => each.textContent === 'digest').nextSibling.textContent";
     private static final String ANSWER =
             "[...document.querySelectorAll('.answer')].map(each => each.textContent).join()";
 
@@ -129,6 +128,7 @@ class ExercisesIT extends WithVisitor {
         apply();
 
         assertTrue(visitor.read(ANSWER).contains(percent), visitor.read(ANSWER));
+        assertEquals(0, visitor.number("scrollY"));
         assertRepeatsTheRun("dsim run arbitrage --script " + file.getFileName());
         assertRepeatsTheRun(visitor.read("text('.exercise .command')"));
     }
@@ -151,7 +151,7 @@ class ExercisesIT extends WithVisitor {
     }
 
     @Test
-    void typedValuesOutlastAnErrorAndOtherRuns() throws IOException, InterruptedException {
+    void typedValuesOutlastAnErrorOtherRunsAndAReload() throws IOException, InterruptedException {
         openLab("chord-lab");
         visitor.type(field("--ids"), "0,1,3");
         visitor.type(field("--starter"), "7" + Keys.ENTER);
@@ -160,6 +160,9 @@ class ExercisesIT extends WithVisitor {
         choose("berkeley-lab");
         choose("chord-lab");
         assertEquals(List.of("0,1,3", "7"), List.of(valueOf("--ids"), valueOf("--starter")));
+        visitor.type("[name=fault]", "{at: 3s");
+        visitor.reload();
+        assertEquals(List.of("0,1,3", "7", "{at: 3s"), List.of(valueOf("--ids"), valueOf("--starter"), valueOf("fault")));
 
         visitor.type(field("--starter"), "3" + Keys.ENTER);
         visitor.sees("text('h1').includes('3 nodes')");
@@ -184,6 +187,20 @@ class ExercisesIT extends WithVisitor {
         visitor.changes(DIGEST, () -> visitor.type("[name=fault]", fault + Keys.ENTER));
 
         assertRepeatsTheRun(visitor.read(COMMAND));
+    }
+
+    @Test
+    void aFaultStaysUntilAFieldReplacesTheNodes() throws IOException, InterruptedException {
+        openLab("gcd-birthday-election");
+        visitor.changes(DIGEST, () -> visitor.type("[name=fault]", "{at: 5s, crash: student5}" + Keys.ENTER));
+
+        visitor.changes(DIGEST, () -> visitor.type(field("--answer-within"), "700ms" + Keys.ENTER));
+        assertTrue(visitor.read("$('details textarea').value").contains("crash: student5"));
+        assertRepeatsTheRun(visitor.read(COMMAND));
+
+        visitor.changes(DIGEST, () -> visitor.type(field("--nodes"), "3" + Keys.ENTER));
+        assertFalse(visitor.read("$('details textarea').value").contains("crash: student5"));
+        visitor.sees("text('.says').includes('Undo')");
     }
 
     /** After {@code --crash} of the starter, another process would start. */

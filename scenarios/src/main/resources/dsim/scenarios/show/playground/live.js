@@ -10,7 +10,7 @@
   let written; // the report that dsim has written; it may explain more than the simulator in the page can
   let wanted; // the scenario that the reader has chosen last, until it has run
   const steps = []; // each a scenario that was run: its name and base text, the reader's settings, and the resulting text and seed
-  const drafts = readDrafts(); // by scenario, the text that the reader has typed but not run
+  const drafts = storedDrafts('texts'), fieldDrafts = storedDrafts('fields'); // the texts are stored by their scenarios
 
   // ---- what the reader sees
 
@@ -32,10 +32,7 @@
   button(tools, 'Copy link', 'leads to this run and this moment', copyLink);
   const running = make('span', document.createElement('div'), {className: 'running', ariaLive: 'off'}), progress = make('span', running);
   button(running, 'Stop', 'ends this run', stop);
-  const exercise = labFields(live, values => {
-    const meant = name;
-    next(() => name === meant && change(values));
-  });
+  const exercise = labFields(live, fieldDrafts, applyExercise);
   const says = make('div', live, {className: 'says'});
   says.setAttribute('aria-live', 'polite');
   const editor = make('div', area, {className: 'live'});
@@ -46,9 +43,10 @@
   const addition = make('form', editor, {className: 'row', onsubmit: event => {
     event.preventDefault();
     const typed = fault.value;
-    next(async () => await changeFaults('faults+', typed.trim(), complainAboutFault) && fault.value === typed && (fault.value = ''));
+    next(async () => await changeFaults('faults+', typed.trim(), complainAboutFault) && fault.value === typed && keepFault(fault.value = ''));
   }});
-  const fault = make('input', addition, {name: 'fault'});
+  const keepFault = typed => fieldDrafts.keep('fault', typed, !typed);
+  const fault = make('input', addition, {name: 'fault', value: fieldDrafts.get('fault') ?? '', oninput: () => keepFault(fault.value)});
   fault.setAttribute('aria-label', 'A new fault');
   make('button', addition, {textContent: 'Add fault'});
   const folded = make('details', editor);
@@ -104,24 +102,10 @@
 
   // ---- drafts
 
-  /** The drafts outlast a reload of the tab, if the browser lets the page store them. */
-  function readDrafts() {
-    try {
-      return new Map(JSON.parse(sessionStorage.getItem(location.pathname)));
-    } catch {
-      return new Map();
-    }
-  }
-
   /** Keeps a text as the draft of the present scenario. The text of the present run is no draft. */
   function keepDraft(yaml) {
-    if (yaml === steps[at].text) drafts.delete(name); else drafts.set(name, yaml);
+    drafts.keep(name, yaml, yaml === steps[at].text);
     listDrafts();
-    try {
-      sessionStorage.setItem(location.pathname, JSON.stringify([...drafts]));
-    } catch {
-      onbeforeunload = event => drafts.size && event.preventDefault();
-    }
   }
 
   function listDrafts() {
@@ -316,6 +300,17 @@
     const meant = name;
     document.activeElement.blur();
     next(() => name === meant && Object.values(settings).every(Boolean) && change(settings));
+  }
+
+  /** Runs the values of a lab's fields. The answer stands at the top of the page. */
+  function applyExercise(values) {
+    const meant = name;
+    next(async () => {
+      const {faults: own} = steps[at].settings;
+      if (name !== meant || !await change(values)) return;
+      if (own && !steps[at].settings.faults) make('p', says, {textContent: 'This exercise starts without your faults. Undo brings them back.'});
+      scrollTo(0, 0);
+    });
   }
 
   /** Changes the faults of the scenario, and runs it. */
@@ -518,13 +513,13 @@
 
   /** Shows the run of a link, or says why that is impossible. */
   async function follow(address) {
-    const scenario = await scenarioIn(address).catch(() => null), isCut = String(address) !== '' && !isWhole(address);
+    const scenario = await scenarioIn(address).catch(() => null);
     let error = '';
-    if (!scenario || isCut && !address.has('scenario')) error = 'It is damaged, or was cut short. Ask for the whole link.';
+    if (!scenario || isCut(address) && !address.has('scenario')) error = 'It is damaged, or was cut short. Ask for the whole link.';
     else await execute(scenario, {address, onError: result => error = result.error});
     if (!steps.length) await execute(await scenarioIn(new URLSearchParams()));
     if (error) complain({error: `This page does not show the run of the link. ${error}`});
-    else if (isCut) complain({error: 'The link was cut short. This page shows its run, but not its moment.'});
+    else if (isCut(address)) complain({error: CUT_LINK});
   }
 
   diagram.onaddress = address => next(() => follow(address));
