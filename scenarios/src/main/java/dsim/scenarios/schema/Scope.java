@@ -1,6 +1,5 @@
 package dsim.scenarios.schema;
 
-import com.google.common.base.CharMatcher;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -252,18 +251,6 @@ public final class Scope {
                 .filter(each -> each.has(name))
                 .findFirst()
                 .map(each -> ImmutableList.of(Group.address(name)));
-    }
-
-    /**
-     * Whether more nodes would give a meaning to an unknown name, because it differs from the name of a group only in
-     * its number. Any other unknown name is a mistake.
-     */
-    public boolean isRemoved(String name) {
-        CharMatcher digits = CharMatcher.inRange('0', '9');
-        return nodes(name).isEmpty()
-                && groups.keySet().stream()
-                        .map(digits::trimTrailingFrom)
-                        .anyMatch(digits.trimTrailingFrom(name)::equals);
     }
 
     private ImmutableList<Address> all() {

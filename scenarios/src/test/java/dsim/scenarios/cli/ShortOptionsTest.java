@@ -205,16 +205,13 @@ class ShortOptionsTest {
 
     /** Each of these entries has an {@code else}, which is meant for a node that a smaller count removes. */
     @ParameterizedTest
-    @CsvSource({
-        "chord-lab, workload[0].node, 80",
-        "chord-join-and-query, workload[2].node, m3",
-        "gossip-lab, faults[0].crash, pear3"
-    })
-    void noOtherNodeStandsInForAMisspeltNode(String scenario, String path, String name) {
-        Said said = dsim("run " + scenario + " --set " + path + "=" + name);
+    @CsvSource({"chord-lab, workload[0].node", "chord-join-and-query, workload[2].node", "gossip-lab, faults[0].crash"})
+    void noOtherNodeStandsInForANumber(String scenario, String path) {
+        Said said = dsim("run " + scenario + " --set " + path + "=80");
 
         assertEquals(2, said.exitCode());
-        assertTrue(said.err().contains("'" + name + "'"), said.err());
+        assertTrue(said.err().contains("'80'"), said.err());
+        assertEquals(0, dsim("check " + scenario + " --set " + path + "=gone").exitCode());
     }
 
     @ParameterizedTest

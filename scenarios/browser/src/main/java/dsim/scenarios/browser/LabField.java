@@ -76,6 +76,9 @@ record LabField(Input input) {
                 "isTable", input.places() instanceof Places.Table,
                 "mayRepeat", mayRepeat(),
                 "mayCountNodes", mayCountNodes(),
-                "isFault", ShortOption.named(input.option()).filter(ShortOption::isFault).isPresent());
+                "isFault",
+                        ShortOption.named(input.option())
+                                .filter(ShortOption::isFault)
+                                .isPresent());
     }
 }

@@ -162,7 +162,8 @@ class ExercisesIT extends WithVisitor {
         assertEquals(List.of("0,1,3", "7"), List.of(valueOf("--ids"), valueOf("--starter")));
         visitor.type("[name=fault]", "{at: 3s");
         visitor.reload();
-        assertEquals(List.of("0,1,3", "7", "{at: 3s"), List.of(valueOf("--ids"), valueOf("--starter"), valueOf("fault")));
+        assertEquals(
+                List.of("0,1,3", "7", "{at: 3s"), List.of(valueOf("--ids"), valueOf("--starter"), valueOf("fault")));
 
         visitor.type(field("--starter"), "3" + Keys.ENTER);
         visitor.sees("text('h1').includes('3 nodes')");

@@ -311,7 +311,9 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
 
     private static void replaceMissingNode(Tree.Mapping fault, Scope scope) {
         for (Parameter<?> kind : WHAT) {
-            if (fault.text(kind.name()).filter(scope::isRemoved).isPresent()) {
+            if (fault.text(kind.name())
+                    .filter(name -> TargetType.isUnknown(name, scope))
+                    .isPresent()) {
                 fault.value(ELSE.name()).ifPresent(other -> fault.put(kind.name(), fault.keyPlace(kind.name()), other));
             }
         }

@@ -95,6 +95,20 @@ public final class TargetType extends ValueType<Target> {
                 : FlowText.of(written);
     }
 
+    /** Whether a target is a bare number. No count gives a node that name, so no other node may stand in for it. */
+    public static boolean isNumber(String name) {
+        return name.matches("[0-9]+");
+    }
+
+    /** Whether a name stands for no node, group or role. */
+    public static boolean isUnknown(String name, Scope scope) {
+        return !isNumber(name)
+                && scope.nodes(name).isEmpty()
+                && !scope.roles().contains(name)
+                && !name.equals(LAST_CRASHED)
+                && !name.equals(TRIGGER);
+    }
+
     /** The nodes or the role with a name. */
     private static Optional<Target> named(Tree.Leaf leaf, Scope scope) {
         String name = leaf.text();

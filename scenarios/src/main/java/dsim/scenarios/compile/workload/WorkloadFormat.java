@@ -98,7 +98,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
             }
             preferRunning(mapping, others.get(), at.get().plus(delay), scope);
         } else if (mapping.text(NODE.name())
-                .filter(name -> scope.nodes(name).map(scope::areTargetedAsLast).orElse(scope.isRemoved(name)))
+                .filter(name -> scope.nodes(name).map(scope::areTargetedAsLast).orElse(!TargetType.isNumber(name)))
                 .isPresent()) {
             mapping.value(ELSE.name())
                     .ifPresent(other -> mapping.put(NODE.name(), mapping.keyPlace(NODE.name()), other));
@@ -124,9 +124,9 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
     private void preferRunning(Tree.Mapping request, ImmutableList<Address> others, Duration at, Scope scope) {
         Predicate<Address> isRunning = node -> outages.isRunning(node, at);
         boolean isAbsent = request.text(NODE.name())
-                .filter(name -> scope.nodes(name)
-                        .map(nodes -> nodes.stream().noneMatch(isRunning))
-                        .orElse(scope.isRemoved(name)))
+                .filter(name -> !TargetType.isNumber(name))
+                .filter(name ->
+                        scope.nodes(name).orElse(ImmutableList.of()).stream().noneMatch(isRunning))
                 .isPresent();
         if (isAbsent) {
             Stream.concat(others.stream().filter(isRunning), others.stream())
