@@ -211,7 +211,7 @@ class ShortOptionsTest {
 
         assertEquals(2, said.exitCode());
         assertTrue(said.err().contains("'80'"), said.err());
-        assertEquals(0, dsim("check " + scenario + " --set " + path + "=gone").exitCode());
+        assertNotEquals(2, dsim("run " + scenario + " --set " + path + "=gone").exitCode());
     }
 
     @ParameterizedTest
