@@ -3,6 +3,7 @@ package dsim.scenarios.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -163,7 +164,7 @@ final class Firefox implements AutoCloseable {
     /** Presses keys, wherever the focus is. The key after Control is pressed together with Control. */
     void press(String keys) {
         List<Map<String, ?>> actions = new ArrayList<>();
-        for (char key : keys.toCharArray()) {
+        for (char key : Lists.charactersOf(keys)) {
             actions.add(Map.of("type", "keyDown", "value", String.valueOf(key)));
             if (key != Keys.CONTROL.charAt(0)) {
                 actions.add(Map.of("type", "keyUp", "value", String.valueOf(key)));
