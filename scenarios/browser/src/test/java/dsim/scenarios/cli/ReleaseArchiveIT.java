@@ -205,7 +205,8 @@ class ReleaseArchiveIT {
         String snippet = sh("dsim new library").replaceFirst("(?sm).*?^(<profiles>$.*</profiles>).*", "$1");
         Files.writeString(directory.resolve("pom.xml"), pom.replace("</project>", snippet + "</project>"));
         Path tests = Files.createDirectories(directory.resolve("src/test/java"));
-        Files.writeString(tests.resolve("ElectionTest.java"), block(page, "java"));
+        String section = page.substring(page.indexOf("## In an existing Maven project"));
+        Files.writeString(tests.resolve("ElectionTest.java"), block(section, "java"));
 
         // Maven would keep using the library of an earlier build with the same version.
         String out = sh("""
