@@ -49,14 +49,14 @@ public final class BullyTheory {
 
     static final ImmutableList<Comparison> COMPARISONS = ImmutableList.of(
             new Comparison(
-                    Start.ONE,
-                    1,
-                    CLOSED_FORMS.variable(),
-                    CLOSED_FORMS.best(),
-                    new ClosedForm("(2n² + 5n − 6)/6", BullyTheory::coordinatorCrashedMean),
-                    CLOSED_FORMS.worst(),
-                    ImmutableSet.of(CRASHED),
-                    "m² + m"),
+                            Start.ONE,
+                            1,
+                            CLOSED_FORMS.variable(),
+                            CLOSED_FORMS.best(),
+                            new ClosedForm("(2n² + 5n − 6)/6", BullyTheory::coordinatorCrashedMean),
+                            CLOSED_FORMS.worst(),
+                            ImmutableSet.of(CRASHED))
+                    .withWorstByLiveNodes("m² + m"),
             Comparison.of(Start.ALL, 1, CLOSED_FORMS.worst(), ALL_NOTICE).withWorstByLiveNodes("m² + m"));
 
     private BullyTheory() {}

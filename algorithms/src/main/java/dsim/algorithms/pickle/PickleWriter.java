@@ -98,7 +98,7 @@ public final class PickleWriter {
     private void saveObject(Pickled value) {
         int index = indexOf(value);
         if (index >= 0) {
-            putIndex(Opcode.BINGET, Opcode.LONG_BINGET, index);
+            putCount(Opcode.BINGET, Opcode.LONG_BINGET, index);
         } else if (value instanceof Text text) {
             text(text);
         } else if (value instanceof Pickled.Bytes bytes) {
@@ -251,7 +251,7 @@ public final class PickleWriter {
         if (protocol >= 4) {
             put(Opcode.MEMOIZE);
         } else {
-            putIndex(Opcode.BINPUT, Opcode.LONG_BINPUT, memoized);
+            putCount(Opcode.BINPUT, Opcode.LONG_BINPUT, memoized);
         }
         memos.computeIfAbsent(value, equal -> new ArrayList<>(1)).add(new Memo(value, memoized++));
     }
@@ -269,10 +269,6 @@ public final class PickleWriter {
     private void putCount(Opcode byOne, Opcode byFour, int count) {
         put(count <= 0xff ? byOne : byFour);
         putLittle(count, count <= 0xff ? 1 : 4);
-    }
-
-    private void putIndex(Opcode byOne, Opcode byFour, int index) {
-        putCount(byOne, byFour, index);
     }
 
     private void putLittle(int value, int bytes) {

@@ -30,13 +30,6 @@ public final class CsvPrinter {
 
     private CsvPrinter() {}
 
-    /** The content of the CSV file. */
-    public static String print(Document document) {
-        StringBuilder csv = new StringBuilder();
-        print(document, csv::append);
-        return csv.toString();
-    }
-
     /** Passes the content of the CSV file on, line by line. */
     public static void print(Document document, Consumer<String> lines) {
         String separator = "";

@@ -7,8 +7,4 @@ package dsim.reports.print;
  * @param isBrief whether only the short form is printed; see {@link dsim.document.Answer}
  * @param hasColour whether verdicts are coloured by ANSI escape sequences
  */
-public record TextStyle(int width, boolean isBrief, boolean hasColour) {
-
-    /** The whole report, for a file or a pipe. */
-    public static final TextStyle FILE = new TextStyle(PlainText.WIDTH, false, false);
-}
+public record TextStyle(int width, boolean isBrief, boolean hasColour) {}

@@ -127,7 +127,7 @@ class PrintersTest {
 
                   FAIL      1 of 2 checks failed
                   next      dsim run 'my runs/it'\\''s.yaml' --set network.loss=30% --set 'nodes.p.params={order: smallest}'
-                """, TextPrinter.print(REPORT));
+                """, printed(REPORT));
     }
 
     @Test
@@ -139,7 +139,7 @@ class PrintersTest {
                     .words("", "result", n -> n != failing)
                     .build();
 
-            String text = TextPrinter.print(Document.of("Class", Status.PASS, "", List.of(marks)));
+            String text = printed(Document.of("Class", Status.PASS, "", List.of(marks)));
 
             assertEquals(failing >= 0, text.contains("s49"), text);
         }
@@ -243,11 +243,14 @@ class PrintersTest {
         Document document =
                 new Document("t", Status.NONE, "", ImmutableList.of(), Optional.of(data), ImmutableList.of());
 
+        StringBuilder csv = new StringBuilder();
+        CsvPrinter.print(document, csv::append);
+
         assertEquals(
                 "seed,says,time [s],x [ms],y [ms]\r\n"
                         + "1,\"a, \"\"b\"\"\\u000ac\",1.5,0.3333333333333333,\r\n"
                         + "1234567,,,,2\r\n",
-                CsvPrinter.print(document));
+                csv.toString());
     }
 
     private static Value parts(String name, double value) {
@@ -286,7 +289,7 @@ class PrintersTest {
                 .row(values.toArray())
                 .build();
 
-        String text = TextPrinter.print(document(table));
+        String text = printed(document(table));
 
         text.lines().forEach(line -> assertTrue(line.codePointCount(0, line.length()) <= PlainText.WIDTH, line));
         for (int i = 0; i < 15; i++) {
@@ -357,9 +360,12 @@ class PrintersTest {
                 Document.of("Class", Status.VACUOUS, "why", List.of(Facts.topLevel(Facts.fact("studentGroups", 3))));
         Document hinted = report.presented(plain -> plain.withVerdictWord(Status.VACUOUS, "open"));
 
-        assertTrue(TextPrinter.print(report.presented(Presentation::withAnsweringPartner))
-                .contains("VACUOUS"));
-        assertTrue(TextPrinter.print(hinted).contains("OPEN"));
+        assertTrue(printed(report.presented(Presentation::withAnsweringPartner)).contains("VACUOUS"));
+        assertTrue(printed(hinted).contains("OPEN"));
         assertEquals(JsonPrinter.object(report), JsonPrinter.object(hinted));
+    }
+
+    private static String printed(Document document) {
+        return TextPrinter.print(document, new TextStyle(PlainText.WIDTH, false, false));
     }
 }

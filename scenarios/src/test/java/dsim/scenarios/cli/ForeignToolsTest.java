@@ -62,11 +62,13 @@ class ForeignToolsTest {
                 .words("", "=name", text -> text)
                 .build();
 
-        String csv = CsvPrinter.print(
-                new Document("", Status.NONE, "", ImmutableList.of(table), Optional.empty(), ImmutableList.of()));
+        StringBuilder csv = new StringBuilder();
+        CsvPrinter.print(
+                new Document("", Status.NONE, "", ImmutableList.of(table), Optional.empty(), ImmutableList.of()),
+                csv::append);
 
         assertEquals(
                 List.of("'=name", "'=1+2", "'+3+4", "'-5+6", "' @SUM(7)", "a;'=8", "-1.5", "a=b"),
-                csv.lines().toList());
+                csv.toString().lines().toList());
     }
 }

@@ -222,7 +222,12 @@ final class Payload {
 
     private static ImmutableList<InventoryItem> readItems(ChainReader in) throws MalformedMessageException {
         int itemSize = Integer.BYTES + Hash256.SIZE;
-        return atMost(ITEMS_MAX, in.takeList(itemSize, from -> new InventoryItem(from.takeInt(), from.takeHash())));
+        ImmutableList<InventoryItem> items =
+                in.takeList(itemSize, from -> new InventoryItem(from.takeInt(), from.takeHash()));
+        if (items.size() > ITEMS_MAX) {
+            throw new MalformedMessageException("a list of " + items.size() + " elements, the limit is " + ITEMS_MAX);
+        }
+        return items;
     }
 
     /** Each header is followed by the number of its transactions, which is always 0. */
@@ -235,13 +240,6 @@ final class Payload {
         BlockHeader header = BlockHeader.read(in);
         in.takeCompactSize();
         return header;
-    }
-
-    private static <T> ImmutableList<T> atMost(int limit, ImmutableList<T> list) throws MalformedMessageException {
-        if (list.size() > limit) {
-            throw new MalformedMessageException("a list of " + list.size() + " elements, the limit is " + limit);
-        }
-        return list;
     }
 
     /** The first four bytes of the double SHA-256, in big-endian order. */

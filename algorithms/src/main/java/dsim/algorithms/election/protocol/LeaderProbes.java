@@ -115,21 +115,14 @@ public final class LeaderProbes<M, T> {
                 && probed().stream().anyMatch(member -> member.address().equals(prober));
     }
 
-    /** Handles the answer to a probe, also after {@link #lookForLeader}. */
+    /**
+     * Handles the answer to a probe, also after {@link #lookForLeader}. From the answer to a regular probe, a follower
+     * learns that its leader is alive, and a leader learns of a higher node.
+     */
     public void onAnswer(Address from) {
         if (isLookingForLeader) {
             onLeaderFound(electorate.idAt(from));
-        } else {
-            onAnswer();
-        }
-    }
-
-    /**
-     * Handles the answer to a regular probe. A follower learns that its leader is alive, and a leader learns of a
-     * higher node.
-     */
-    public void onAnswer() {
-        if (timer.isFor(protocol.timeout())) {
+        } else if (timer.isFor(protocol.timeout())) {
             if (leader.isSelf()) {
                 elect.run();
             } else {

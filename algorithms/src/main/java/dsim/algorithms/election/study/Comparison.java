@@ -26,20 +26,7 @@ public record Comparison(
 
     private static final String SIZE_ONLY = "n only";
 
-    /** A case without acknowledgements. */
-    public Comparison(
-            Start start,
-            int dead,
-            String variable,
-            ClosedForm best,
-            ClosedForm mean,
-            ClosedForm worst,
-            ImmutableSet<Situation> trials,
-            String worstByLiveNodes) {
-        this(start, dead, variable, best, mean, worst, trials, worstByLiveNodes, "");
-    }
-
-    /** A case whose formula for m live nodes follows from {@code worst} by substitution. */
+    /** A case without acknowledgements, whose formula for m live nodes follows from {@code worst} by substitution. */
     public Comparison(
             Start start,
             int dead,
@@ -48,7 +35,7 @@ public record Comparison(
             ClosedForm mean,
             ClosedForm worst,
             ImmutableSet<Situation> trials) {
-        this(start, dead, variable, best, mean, worst, trials, substituted(worst.formula(), dead));
+        this(start, dead, variable, best, mean, worst, trials, substituted(worst.formula(), dead), "");
     }
 
     /** One of the formulas of this case in terms of m, the number of live nodes. */
