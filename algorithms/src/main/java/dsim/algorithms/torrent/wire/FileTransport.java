@@ -16,20 +16,20 @@ import java.util.Optional;
  *
  * @param pieceLength limits the size of a frame, because the server sends whole pieces
  */
-public record FileTransport(int pieceLength) implements Transport<TorrentMessage> {
+public record FileTransport(int pieceLength) implements Transport<TorrentMessage>, Codec<TorrentMessage> {
     @Override
     public Codec<TorrentMessage> codec(Address self) {
-        return new Codec<>() {
-            @Override
-            public void encode(TorrentMessage message, ByteSink out) {
-                PeerFrames.write((PeerMessage) message, out);
-            }
+        return this;
+    }
 
-            @Override
-            public Optional<Decoded<TorrentMessage>> decode(ByteBuffer in) throws MalformedMessageException {
-                return PeerFrames.read(in, pieceLength).map(message -> new Decoded<>(Optional.empty(), message));
-            }
-        };
+    @Override
+    public void encode(TorrentMessage message, ByteSink out) {
+        PeerFrames.write((PeerMessage) message, out);
+    }
+
+    @Override
+    public Optional<Decoded<TorrentMessage>> decode(ByteBuffer in) throws MalformedMessageException {
+        return PeerFrames.read(in, pieceLength).map(message -> new Decoded<>(Optional.empty(), message));
     }
 
     @Override

@@ -8,16 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The first line and the header fields of a request or response of HTTP. */
-final class HttpHead {
+record HttpHead(String text) {
 
     private static final int SIZE_MAX = 1 << 13;
     private static final Pattern END = Pattern.compile("\r?\n\r?\n");
-
-    private final String text;
-
-    private HttpHead(String text) {
-        this.text = text;
-    }
 
     /** Reads a head; empty if it is incomplete. Advances the position to its end. */
     static Optional<HttpHead> read(ByteBuffer in) throws MalformedMessageException {
