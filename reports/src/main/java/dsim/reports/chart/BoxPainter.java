@@ -46,11 +46,7 @@ final class BoxPainter {
     }
 
     private static double halfWidth(Box box) {
-        double widest = box.lines().stream()
-                .mapToDouble(line -> TextWidth.of(line, Svg.FONT))
-                .max()
-                .orElse(0);
-        return StrictMath.max(box.widthMin() / 2, widest / 2 + 1.5 * PADDING);
+        return StrictMath.max(box.widthMin() / 2, TextWidth.widest(box.lines()) / 2 + 1.5 * PADDING);
     }
 
     private static double halfHeight(Box box) {

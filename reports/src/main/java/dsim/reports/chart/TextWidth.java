@@ -33,6 +33,11 @@ final class TextWidth {
         return width * size;
     }
 
+    /** The width of the widest of the lines, in the usual font. */
+    static double widest(List<String> lines) {
+        return lines.stream().mapToDouble(line -> of(line, Svg.FONT)).max().orElse(0);
+    }
+
     /** Makes a text fit a width, by replacing its middle with an ellipsis. Names often differ only at their ends. */
     static String shortened(String words, double size, double widthMax) {
         String shown = words;

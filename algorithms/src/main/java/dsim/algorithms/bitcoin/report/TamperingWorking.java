@@ -1,9 +1,7 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Appearance;
-import dsim.algorithm.Sketch;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
@@ -46,8 +44,7 @@ final class TamperingWorking {
                         .words("", "original", Row::original)
                         .words("", "tampered", Row::tampered)
                         .build();
-                stages.add(
-                        Appearance.of("").news(rows.get(i).reason).sketch(new Sketch.Rows(table, ImmutableList.of(i))));
+                stages.add(Appearance.of("").news(rows.get(i).reason).sketch(table, i));
             }
         }
         explained = rows;

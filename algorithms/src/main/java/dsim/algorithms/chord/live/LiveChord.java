@@ -107,19 +107,14 @@ public final class LiveChord implements AdvisingObserver {
                         one.request().equals("get") && one.answer().value().isEmpty())
                 .isPresent();
         String success = progress.keys() == 0 ? "the table has no rows" : "done";
-        return Optional.of(new Document(
-                answer.map(one -> one.request() + " " + one.key()).orElse("put") + " at " + node,
-                isMissing ? Status.FAIL : Status.PASS,
-                isMissing ? "there is no value for this key" : success,
-                ImmutableList.<Section>builder()
-                        .addAll(sections())
-                        .add(Answer.in(List.of(
-                                shortAnswer(),
-                                Answer.of(
-                                        answer.map(this::identifier).orElse(""), format.collisionWarning(storedKeys)))))
-                        .build(),
-                Optional.empty(),
-                ImmutableList.of()));
+        return Optional.of(Document.of(
+                        answer.map(one -> one.request() + " " + one.key()).orElse("put") + " at " + node,
+                        isMissing ? Status.FAIL : Status.PASS,
+                        isMissing ? "there is no value for this key" : success,
+                        sections())
+                .with(Answer.in(List.of(
+                        shortAnswer(),
+                        Answer.of(answer.map(this::identifier).orElse(""), format.collisionWarning(storedKeys))))));
     }
 
     private Answer shortAnswer() {

@@ -402,7 +402,7 @@ final class ChordMember {
         return ImmutableList.copyOf(list);
     }
 
-    private static ImmutableList<Peer> without(ImmutableList<Peer> peers, Peer one) {
+    static ImmutableList<Peer> without(ImmutableList<Peer> peers, Peer one) {
         return ImmutableList.copyOf(Iterables.filter(peers, peer -> !peer.equals(one)));
     }
 

@@ -1,6 +1,7 @@
 package dsim.algorithms.chord.protocol;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.actor.Observation;
 import dsim.algorithms.chord.protocol.ChordMessage.Action;
 import dsim.algorithms.chord.protocol.ChordMessage.Body.Performed;
@@ -42,6 +43,14 @@ public sealed interface ChordObservation extends Observation {
         /** How many other members were asked, the owner counted. */
         public int hopsWithOwner() {
             return hops() + (owner.isPresent() && !owner.get().equals(self) ? 1 : 0);
+        }
+
+        /** The member that started the lookup, the members that it asked, and the owner. */
+        public ImmutableList<Peer> route() {
+            ImmutableList.Builder<Peer> route =
+                    ImmutableList.<Peer>builder().add(self).addAll(path);
+            owner.filter(found -> !found.equals(Iterables.getLast(path, self))).ifPresent(route::add);
+            return route.build();
         }
     }
 

@@ -95,8 +95,7 @@ final class ClientRequests {
     private void store(ImmutableList<Entry> entries, Consumer<Performed> onAnswer) {
         BigInteger first = entries.get(0).id();
         lookup.search(first, found -> {
-            BigInteger reach = found.owners().stream()
-                    .findFirst()
+            BigInteger reach = found.owner()
                     .map(owner -> space.distance(first, owner.id()))
                     .orElse(BigInteger.ZERO);
             ImmutableList<Entry> owned = entries.stream()
@@ -114,13 +113,9 @@ final class ClientRequests {
 
     /** Asks the owner, and then its successors: an owner may be new, and have no copy yet. */
     private void fetch(LookupResult found, String key, int index, Consumer<Performed> onAnswer) {
+        ImmutableList<Peer> owners = found.owners();
         LookupResult rest = new LookupResult(
-                found.owners()
-                        .subList(
-                                Math.min(index, found.owners().size()),
-                                found.owners().size()),
-                found.path(),
-                found.timeouts());
+                owners.subList(Math.min(index, owners.size()), owners.size()), found.path(), found.timeouts());
         read(rest, key, fetched -> {
             if (fetched.isOk() && fetched.value().isEmpty() && rest.owners().size() > 1) {
                 fetch(found, key, index + 1, onAnswer);

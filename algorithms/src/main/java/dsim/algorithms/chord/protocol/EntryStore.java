@@ -148,7 +148,7 @@ final class EntryStore {
     }
 
     private void onSilence(Peer holder) {
-        holders = holders.stream().filter(peer -> !peer.equals(holder)).collect(ImmutableList.toImmutableList());
+        holders = ChordMember.without(holders, holder);
     }
 
     // ---- requests

@@ -2,7 +2,6 @@ package dsim.algorithms.chord.report;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Appearance.Meaning;
@@ -228,7 +227,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     }
 
     private void showLookup(LookedUp lookup, Map<Address, Appearance> changed) {
-        List<Peer> route = route(lookup);
+        List<Peer> route = lookup.route();
         String key = "key " + Peer.text(lookup.id());
         Appearance mark = markOf(lookup, changed)
                 .news("the lookup of " + key + " goes "
@@ -260,7 +259,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
     }
 
     private Appearance markOf(LookedUp lookup, Map<Address, Appearance> changed) {
-        List<Peer> route = route(lookup);
+        List<Peer> route = lookup.route();
         route.forEach(peer -> meet(peer, changed));
         Appearance mark =
                 ofKey(lookup.id()).path(route.stream().map(this::place).toList());
@@ -271,13 +270,6 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     private static Appearance afterHops(Appearance mark, int hops) {
         return mark.group(LATEST_LOOKUP, Meaning.NOTABLE).path(mark.path().subList(0, hops + 1));
-    }
-
-    private static List<Peer> route(LookedUp lookup) {
-        List<Peer> route = new ArrayList<>(List.of(lookup.self()));
-        route.addAll(lookup.path());
-        lookup.owner().filter(owner -> !owner.equals(Iterables.getLast(route))).ifPresent(route::add);
-        return route;
     }
 
     private String reasonForEnd(Peer last, LookedUp lookup) {

@@ -48,10 +48,7 @@ public final class ClockNarration {
                     (node, change) -> node + " gets no time from " + change.failed() + ", and asks " + change.next())
             .on(TurnedAway.class, (node, away) -> node + " stops asking: " + away.reason())
             .on(OffsetSeen.class, (node, seen) -> sees(node, seen.node(), seen.offset()))
-            .on(
-                    Suspicion.class,
-                    (node, suspicion) ->
-                            node + " suspects that " + suspicion.program().name() + " " + suspicion.mistake())
+            .on(Suspicion.class, (node, suspicion) -> node + " suspects that " + suspicion.inWords())
             .on(BecameMaster.class, (node, master) -> node + " is the master")
             .on(GaveWay.class, (node, other) -> node + " is no longer the master")
             .on(

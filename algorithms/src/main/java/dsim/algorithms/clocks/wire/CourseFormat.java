@@ -99,9 +99,7 @@ public record CourseFormat(
         }
 
         private Optional<Long> number(ByteBuffer in) throws MalformedMessageException {
-            byte[] bytes = new byte[Math.min(in.remaining(), LONGEST_NUMBER)];
-            in.get(bytes);
-            String text = new String(bytes, StandardCharsets.US_ASCII);
+            String text = PythonTime.take(in, Math.min(in.remaining(), LONGEST_NUMBER));
             try {
                 return text.isEmpty() ? Optional.empty() : Optional.of((long) Double.parseDouble(text));
             } catch (NumberFormatException e) {

@@ -90,7 +90,7 @@ public final class PythonTime {
                 Instant.EPOCH.plusNanos(new BigDecimal(text).movePointRight(9).longValue()));
     }
 
-    private static String take(ByteBuffer in, int length) {
+    static String take(ByteBuffer in, int length) {
         byte[] bytes = new byte[length];
         in.get(bytes);
         return new String(bytes, StandardCharsets.US_ASCII);

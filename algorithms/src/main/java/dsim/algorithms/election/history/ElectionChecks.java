@@ -5,7 +5,6 @@ import dsim.actor.Address;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.protocol.ElectionObservation.Joined;
-import dsim.algorithms.election.protocol.ProcessId;
 import dsim.check.Condition;
 import dsim.document.Numbers;
 import java.util.ArrayList;
@@ -99,7 +98,7 @@ public final class ElectionChecks {
             if (member.isLive()
                     && !member.leads()
                     && (member.leader().isEmpty()
-                            || !isAmong(leaders, member.leader().get(), leadership))) {
+                            || !leadership.leads(member.leader().get()))) {
                 return Optional.of(new Objection(member, Optional.empty()));
             }
         }
@@ -107,15 +106,6 @@ public final class ElectionChecks {
                 ? Optional.empty()
                 : Optional.of(
                         new Objection(leadership.status(leaders.get(1)), Optional.of(leadership.name(leaders.get(0)))));
-    }
-
-    private static boolean isAmong(ImmutableList<Address> leaders, ProcessId leader, Leadership leadership) {
-        for (Address node : leaders) {
-            if (leadership.status(node).self().equals(leader)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** {@code has-leader}: a live node leads, whether or not the others know it. */

@@ -29,7 +29,7 @@ public final class ListedMembers implements MessageSink {
         }
     }
 
-    private static ImmutableMap<ProcessId, Address> listedIn(Object message) {
+    public static ImmutableMap<ProcessId, Address> listedIn(Object message) {
         if (message instanceof GroupMessage.Members list) {
             return list.members();
         } else if (message instanceof GroupMessage.Election election) {

@@ -10,6 +10,7 @@ import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.protocol.ProcessId;
+import dsim.algorithms.gcd.history.ListedMembers;
 import dsim.algorithms.gcd.protocol.GcdBullyConfig;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
@@ -120,17 +121,13 @@ public final class GroupModel implements LiveModel {
     }
 
     private void onMessage(Object message) {
-        if (message instanceof GroupMessage.Members list) {
-            learn(list.members());
+        learn(ListedMembers.listedIn(message));
+        if (message instanceof GroupMessage.Members) {
             hasJoined = true;
         } else if (message instanceof GroupMessage.Election election) {
-            learn(election.members());
             election.from().flatMap(this::member).ifPresent(this::onHeard);
         } else if (message instanceof GroupMessage.Ok ok) {
-            learn(ok.members());
             ok.from().flatMap(this::member).ifPresent(this::onHeard);
-        } else if (message instanceof GroupMessage.Coordinator coordinator) {
-            learn(coordinator.members());
         }
     }
 

@@ -7,6 +7,7 @@ import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.algorithms.election.report.BullyReasons;
 import dsim.algorithms.election.report.ElectionAppearances;
+import dsim.algorithms.gcd.history.ListedMembers;
 import dsim.algorithms.gcd.protocol.GcdBully;
 import dsim.algorithms.gcd.protocol.GroupMessage;
 import dsim.trace.TraceEvent;
@@ -56,20 +57,16 @@ public final class GcdAppearances implements Function<TraceEvent, Map<Address, A
 
     private ImmutableMap<Address, Appearance> names(TraceEvent event) {
         Object message = event.subject();
-        Map<ProcessId, Address> members = ImmutableMap.of();
+        Map<ProcessId, Address> members = ListedMembers.listedIn(message);
         Optional<ProcessId> sender = Optional.empty();
         Map<Address, Appearance> named = new LinkedHashMap<>();
-        if (message instanceof GroupMessage.Members list) {
-            members = list.members();
+        if (message instanceof GroupMessage.Members) {
             name(event.peer(), "GCD", named);
         } else if (message instanceof GroupMessage.Election request) {
-            members = request.members();
             sender = request.from();
         } else if (message instanceof GroupMessage.Ok answer) {
-            members = answer.members();
             sender = answer.from();
         } else if (message instanceof GroupMessage.Coordinator winner) {
-            members = winner.members();
             sender = winner.leader();
         } else if (message instanceof GroupMessage.Join join) {
             members = ImmutableMap.of(join.id(), join.listener());

@@ -144,9 +144,7 @@ final class PeerMessages {
     }
 
     private static Election election(Parts parts) {
-        Optional<ProcessId> id = parts.data().flatMap(GroupValues::id);
-        Optional<ProcessId> from = parts.from().or(() -> id).or(() -> wrappedId(parts));
-        return new Election(from, parts.to(), members(parts), Optional.of(asking(parts)));
+        return new Election(sender(parts), parts.to(), members(parts), Optional.of(asking(parts)));
     }
 
     private static Asking asking(Parts parts) {
@@ -175,16 +173,12 @@ final class PeerMessages {
     }
 
     private static Ok ok(Parts parts) {
-        return new Ok(
-                parts.from().or(() -> parts.data().flatMap(GroupValues::id)).or(() -> wrappedId(parts)),
-                members(parts),
-                Optional.empty());
+        return new Ok(sender(parts), members(parts), Optional.empty());
     }
 
     /** The leader is the sender, an identity, or the only listed member. */
     private static Coordinator coordinator(Parts parts) {
-        Optional<ProcessId> id =
-                parts.from().or(() -> parts.data().flatMap(GroupValues::id)).or(() -> wrappedId(parts));
+        Optional<ProcessId> id = sender(parts);
         ImmutableMap<ProcessId, Address> members = members(parts);
         Optional<Address> address = parts.isTriple() ? parts.data().flatMap(GroupValues::address) : Optional.empty();
         if (id.isPresent() && address.isPresent()) {
@@ -198,6 +192,10 @@ final class PeerMessages {
     /** {@code (id, members)}, or {@code (id, None)}. */
     private static Optional<ProcessId> wrappedId(Parts parts) {
         return parts.data().flatMap(GroupValues::pair).flatMap(pair -> GroupValues.id(pair.get(0)));
+    }
+
+    private static Optional<ProcessId> sender(Parts parts) {
+        return parts.from().or(() -> parts.data().flatMap(GroupValues::id)).or(() -> wrappedId(parts));
     }
 
     private static ImmutableMap<ProcessId, Address> members(Parts parts) {

@@ -86,11 +86,9 @@ public final class LivePeers implements AdvisingObserver {
             joined.add(peer);
         } else if (event.subject() instanceof GossipObservation.NeighboursAdded added) {
             added.neighbours().forEach(neighbour -> known.add(neighbour.address()));
-            added.neighbours()
-                    .forEach(neighbour ->
-                            neighbours.put(peer, neighbour.address().name()));
+            added.neighbours().forEach(neighbour -> neighbours.put(peer, neighbour.name()));
         } else if (event.subject() instanceof GossipObservation.DeclaredDead report) {
-            neighbours.remove(peer, report.neighbour().address().name());
+            neighbours.remove(peer, report.neighbour().name());
         } else if (event.subject() instanceof LabObservation.ListReceived list) {
             unreachableSeeds.remove(list.seed());
             known.addAll(list.peers());

@@ -20,6 +20,11 @@ public record PeerId(Address address, long incarnation) {
         return new PeerId(replacement.apply(address), incarnation);
     }
 
+    /** The name of the peer in reports. */
+    public String name() {
+        return address.name();
+    }
+
     @Override
     public String toString() {
         return address.toString();

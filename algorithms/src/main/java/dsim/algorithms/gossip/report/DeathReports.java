@@ -38,10 +38,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
                                 reports)
                         .with(Column.numbers("at", "time", "s"), report -> new Value.Time(report.atNanos()))
                         .words("reporter", "reporter", Report::reporter)
-                        .words(
-                                "dead",
-                                "dead peer",
-                                report -> report.dead().address().name())
+                        .words("dead", "dead peer", report -> report.dead().name())
                         .numbers("misses", "missed replies", Report::misses)
                         .words("seeds", "seeds told", report -> String.join(", ", report.seeds()))
                         .build(),
@@ -51,10 +48,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
                                 removals)
                         .with(Column.numbers("at", "time", "s"), removal -> new Value.Time(removal.atNanos()))
                         .words("seed", "seed", Removal::seed)
-                        .words(
-                                "dead",
-                                "dead peer",
-                                removal -> removal.dead().address().name())
+                        .words("dead", "dead peer", removal -> removal.dead().name())
                         .words("reporter", "reporter", Removal::reporter)
                         .build(),
                 answer());
@@ -66,8 +60,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
 
         List<String> sentences = new ArrayList<>();
         if (dead.size() > Deaths.DEATHS_TOLD) {
-            List<String> peers =
-                    dead.stream().map(peer -> peer.address().name()).distinct().toList();
+            List<String> peers = dead.stream().map(PeerId::name).distinct().toList();
             sentences.add(DeathWords.manyReported(peers));
         } else {
             dead.forEach(peer -> sentences.add(story(peer)));
@@ -98,7 +91,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
         String reporters = about.isEmpty() ? removed.get(0).reporter().orElse("a peer") : reporters(about);
         // The lists of seeds in other programs cannot be seen.
         boolean areSeedsKnown = !entries.ofRunningSeeds().isEmpty() || !removed.isEmpty();
-        return peer.address().name() + " is reported dead by " + reporters
+        return peer.name() + " is reported dead by " + reporters
                 + (areSeedsKnown ? "; " + removal(removed) + remainingEntries(peer, about) : "") + ".";
     }
 

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
-import dsim.algorithm.Sketch;
 import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
@@ -132,7 +131,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
             return Optional.of(ofPeer(node)
                     .news(joins > FEW ? "" : name + " joins with " + Numbers.counted(joined.links(), "link")));
         } else if (observation instanceof DeclaredDead death) {
-            String dead = death.neighbour().address().name();
+            String dead = death.neighbour().name();
             node.peers.remove(death.neighbour().address());
             Integer missed = node.unanswered.remove(dead);
             String report = missed == null
@@ -144,8 +143,8 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
             return Optional.of(ofSeed(node));
         } else if (observation instanceof Removed removed) {
             node.peers.remove(removed.peer().address());
-            return Optional.of(ofSeed(node)
-                    .news(name + " removes " + removed.peer().address().name()));
+            return Optional.of(
+                    ofSeed(node).news(name + " removes " + removed.peer().name()));
         }
         return Optional.empty();
     }
@@ -194,7 +193,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
                         "replies missed in a row",
                         neighbour -> String.valueOf(node.unanswered.getOrDefault(neighbour, 0)))
                 .build();
-        return step.sketch(new Sketch.Rows(counts, ImmutableList.of(0)));
+        return step.sketch(counts, 0);
     }
 
     private static String missed(String name, int replies, String silent) {

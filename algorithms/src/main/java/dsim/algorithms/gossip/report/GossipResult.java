@@ -25,15 +25,15 @@ public final class GossipResult implements NodeResult {
         Object subject = event.subject();
         if (subject instanceof GossipObservation.Registered registered) {
             isSeed = true;
-            peers.add(registered.peer().address().name());
+            peers.add(registered.peer().name());
         } else if (subject instanceof GossipObservation.Removed removed) {
-            peers.remove(removed.peer().address().name());
+            peers.remove(removed.peer().name());
         } else if (subject instanceof GossipObservation.Joined) {
             isPeer = true;
         } else if (subject instanceof GossipObservation.NeighboursAdded added) {
-            added.neighbours().forEach(peer -> peers.add(peer.address().name()));
+            added.neighbours().forEach(peer -> peers.add(peer.name()));
         } else if (subject instanceof GossipObservation.DeclaredDead dead) {
-            peers.remove(dead.neighbour().address().name());
+            peers.remove(dead.neighbour().name());
         } else if (subject instanceof GossipObservation.Originated) {
             originated++;
         } else if (subject instanceof Receipt) {

@@ -1,12 +1,10 @@
 package dsim.algorithms.gossip.report;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithm.Appearance;
-import dsim.algorithm.Sketch;
 import dsim.algorithms.gossip.protocol.GossipCopy;
 import dsim.document.Numbers;
 import dsim.document.Table;
@@ -115,6 +113,6 @@ final class Spread {
                 .news(origin.host() + "'s message has reached " + Numbers.counted(senders.size(), "other peer")
                         + " so far. Peers forward only the first copy, and have stopped "
                         + Numbers.counted(duplicates.size(), "duplicate"))
-                .sketch(new Sketch.Rows(way, ImmutableList.of(0)));
+                .sketch(way, 0);
     }
 }

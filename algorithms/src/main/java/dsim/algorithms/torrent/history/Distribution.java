@@ -143,7 +143,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
         return new Completion(nodes(Party::hasFile), nodes(party -> !party.hasFile()), hasServer, false);
     }
 
-    private List<Address> nodes(Predicate<Party> which) {
+    public List<Address> nodes(Predicate<Party> which) {
         return parties.stream()
                 .filter(which)
                 .flatMap(party -> party.nodes().stream())

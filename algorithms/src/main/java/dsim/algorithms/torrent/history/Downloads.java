@@ -12,6 +12,7 @@ import dsim.check.Measurement;
 import dsim.document.Numbers;
 import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -158,6 +159,14 @@ public final class Downloads implements MessageSink {
                 .filter(members::containsKey)
                 .map(members::get)
                 .toList();
+    }
+
+    /** The download times of those of the nodes that have received the file. */
+    public DoubleSummaryStatistics seconds(List<Address> nodes) {
+        return members(nodes).stream()
+                .filter(Member::isComplete)
+                .mapToDouble(Member::seconds)
+                .summaryStatistics();
     }
 
     /**

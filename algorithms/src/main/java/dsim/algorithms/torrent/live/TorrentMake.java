@@ -40,27 +40,21 @@ public record TorrentMake(
         Path content = directory.resolve(source);
         Optional<ByteString> made = TorrentFile.of(content, tracker, progress);
         if (made.isEmpty()) {
-            return document(ImmutableList.of(), ImmutableList.of());
+            return Document.of(out, Status.NONE, "", ImmutableList.of());
         }
         output.write(out, made.get().toByteArray());
         Metainfo metainfo = Metainfo.parse(made.get());
         Path parent = Path.of(source).getParent();
-        return document(
-                ImmutableList.of(Facts.of(
-                        "torrent",
-                        "",
-                        Facts.fact("info-hash", metainfo.torrent().infoHash()),
-                        Facts.fact("files", metainfo.files().size()),
-                        Facts.fact("size", new Value.Quantity(metainfo.torrent().length(), 0, "bytes")),
-                        Facts.fact("pieces", metainfo.torrent().pieces()),
-                        Facts.fact(
-                                "piece-size",
-                                new Value.Quantity(metainfo.torrent().pieceLength(), 0, "bytes")))),
-                ImmutableList.of(new Command(ImmutableList.of(
-                        "live", "torrent-seed", out, "--dir", parent == null ? "." : parent.toString()))));
-    }
-
-    private Document document(ImmutableList<Facts> facts, ImmutableList<Command> next) {
-        return new Document(out, Status.NONE, "", ImmutableList.copyOf(facts), Optional.empty(), next);
+        Facts facts = Facts.of(
+                "torrent",
+                "",
+                Facts.fact("info-hash", metainfo.torrent().infoHash()),
+                Facts.fact("files", metainfo.files().size()),
+                Facts.fact("size", new Value.Quantity(metainfo.torrent().length(), 0, "bytes")),
+                Facts.fact("pieces", metainfo.torrent().pieces()),
+                Facts.fact("piece-size", new Value.Quantity(metainfo.torrent().pieceLength(), 0, "bytes")));
+        Command seed = new Command(
+                ImmutableList.of("live", "torrent-seed", out, "--dir", parent == null ? "." : parent.toString()));
+        return Document.of(out, Status.NONE, "", ImmutableList.of(facts)).withNext(ImmutableList.of(seed));
     }
 }

@@ -5,7 +5,6 @@ import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.torrent.history.Distribution;
 import dsim.algorithms.torrent.history.Downloads;
-import dsim.algorithms.torrent.history.Downloads.Member;
 import dsim.algorithms.torrent.protocol.FileTransfer;
 import dsim.check.ReportObserver;
 import dsim.document.Answer;
@@ -24,6 +23,7 @@ import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,13 +111,10 @@ public final class ThroughputTable implements ReportObserver, MessageSink {
         double bits = Distribution.ofServer(run.groups()).bits();
         List<Row> rows = new ArrayList<>();
         clients.forEach((path, nodes) -> {
-            List<Member> complete = downloads.members(ImmutableList.copyOf(nodes)).stream()
-                    .filter(Member::isComplete)
-                    .toList();
-            complete.stream()
-                    .mapToDouble(Member::seconds)
-                    .average()
-                    .ifPresent(seconds -> rows.add(new Row(path, complete.size(), bits / seconds)));
+            DoubleSummaryStatistics seconds = downloads.seconds(nodes);
+            if (seconds.getCount() > 0) {
+                rows.add(new Row(path, (int) seconds.getCount(), bits / seconds.getAverage()));
+            }
         });
         return rows;
     }

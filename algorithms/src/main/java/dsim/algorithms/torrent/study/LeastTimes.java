@@ -11,7 +11,6 @@ import dsim.document.Table;
 import dsim.document.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -50,13 +49,11 @@ record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> size
         for (Exercise exercise : exercises) {
             table.numbers("", exercise.peerRate(), nodes -> Value.of(exercise.peerBound(nodes), decimals()));
         }
-        return new Document(
+        return Document.of(
                 "The least possible times, by the formulas",
                 Status.NONE,
                 "",
-                ImmutableList.of(table.build(), new Paragraphs("", "", notes())),
-                Optional.empty(),
-                ImmutableList.of());
+                ImmutableList.of(table.build(), new Paragraphs("", "", notes())));
     }
 
     private ImmutableList<String> notes() {
