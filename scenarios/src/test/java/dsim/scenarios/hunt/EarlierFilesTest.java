@@ -37,6 +37,20 @@ class EarlierFilesTest {
         assertFalse(Files.exists(directory.resolve(name + "-3.yaml")));
     }
 
+    /** The name of a file has at most 255 bytes. */
+    @Test
+    void printsItsResultAndFailsIfTheScenarioCannotBeWritten(@TempDir Path directory) throws IOException {
+        String name = "a".repeat(250) + ".yaml";
+        Files.writeString(
+                directory.resolve(name),
+                "{stop: {at: 1s}, nodes: {n: {run: raft, count: 3}}, expect: [{always: logs-agree}]}");
+
+        Shell.Said said = Shell.in(directory).run("hunt", name, "--seeds", "1", "--json");
+
+        said.assertSays(2, "could not be written");
+        assertEquals(0, new ObjectMapper().readTree(said.out()).get("failed").asInt());
+    }
+
     @Test
     void printsItsResultIfThePageCannotBeWritten(@TempDir Path directory) throws IOException {
         Files.createDirectory(directory.resolve("hunt-bully-bug-old-leader-18.html"));
