@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +41,20 @@ class AlphaReportTest {
         assertThat(largest.get("alphaShown")).isEqualTo(largest.get("alphaLaw"));
         assertThat(largest.get("alphaShownFit").asString()).isEqualTo("exact");
         assertThat(largest.propertyNames()).noneMatch(name -> name.startsWith("alphaQuoted"));
+    }
+
+    /** Only a weight k + a builds a power law. With two links for each new peer, its exponent is 3 + a / 2. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        uniform --sizes 300 --seeds 1..2                                   | No overlay clearly follows a power law.
+        capped-random --sizes 100 --seeds 1..2                             | No overlay clearly follows a power law.
+        top-half --sizes 1001 --seeds 1                                    | between 2 and 3 does not hold
+        uniform,preferential --attractiveness -1 --sizes 1001 --seeds 1..5 | with a = -1 builds a power law
+        preferential --attractiveness 1 --sizes 1001 --seeds 1..5          | theory has 3.5)
+        """)
+    void answersWhetherTheChosenRulesBuildAPowerLaw(String rules, String verdict) {
+        assertThat(measure("--bootstrap 0 --brief --rules " + rules).replaceAll("\\s+", " "))
+                .contains(verdict);
     }
 
     @Test

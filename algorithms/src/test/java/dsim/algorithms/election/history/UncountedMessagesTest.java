@@ -126,6 +126,17 @@ class UncountedMessagesTest {
     }
 
     @Test
+    void expectsARingToChooseAnotherSuccessorAfterACrash() {
+        send("p1", "p2", "ELECTION");
+        send("p2", "p1", "REPLY");
+        on(TraceEvent.Kind.CRASH, "p2", "p2", "");
+        send("p1", "p3", "ELECTION");
+        send("p3", "p1", "REPLY");
+
+        assertEquals(List.of(), uncounted.countedAnswers());
+    }
+
+    @Test
     void doubtsTheAnswerBetweenOnlyTwoNodes() {
         send("p1", "p2", "ELECTION");
         send("p2", "p1", "STOP");

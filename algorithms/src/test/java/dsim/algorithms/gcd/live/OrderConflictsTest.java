@@ -114,6 +114,37 @@ class OrderConflictsTest {
     }
 
     @Test
+    void countTheTimeOfAnEarlierElectionFromTheJoin() {
+        on(TraceEvent.Kind.DELIVER, new GroupMessage.Members(ImmutableMap.of(RIVAL, OTHER)));
+        ElectionObservation joined = new ElectionObservation.Joined(SELF, IdOrder.LARGEST);
+        long joinedNanos = Duration.ofSeconds(60).toNanos();
+        conflicts.on(new TraceEvent().set(TraceEvent.Kind.OBSERVATION, joinedNanos, NODE, OTHER, joined, 1, 0, ""));
+
+        assertFalse(warnsAfterOneAnnouncementAt(Duration.ofSeconds(62)));
+    }
+
+    @Test
+    void keepTheDoubtAfterTheAnnouncementOfAHigherMember() {
+        assertTrue(warnsAfterOneAnnouncementAt(Duration.ZERO));
+
+        on(
+                TraceEvent.Kind.DELIVER,
+                new GroupMessage.Coordinator(
+                        Optional.of(higher(1)), Optional.empty(), ImmutableMap.of(), Optional.empty()));
+
+        assertTrue(conflicts.doubt().isPresent());
+    }
+
+    @Test
+    void dropTheDoubtIfTheElectionArrivesAfterTheAnnouncement() {
+        assertTrue(warnsAfterOneAnnouncementAt(Duration.ZERO));
+
+        on(TraceEvent.Kind.DELIVER, election(Optional.of(RIVAL)));
+
+        assertEquals(Optional.empty(), conflicts.doubt());
+    }
+
+    @Test
     void adviseTheOrderIfNobodyAsks() {
         assertAdvice("--order smallest", () -> {});
     }
@@ -159,6 +190,21 @@ class OrderConflictsTest {
         assertTrue(warnsAfterOneAnnouncementAt(
                 Duration.ofMinutes(1), election(Optional.of(higher(1))), election(Optional.of(higher(2)))));
         assertTrue(conflicts.doubt().orElseThrow().contains(higher(2).toString()));
+    }
+
+    @Test
+    void nameOnlyTheRivalThatKeepsAnnouncingItself() {
+        ProcessId innocent = new ProcessId(5, 1_000_003);
+        on(TraceEvent.Kind.DELIVER, new GroupMessage.Members(ImmutableMap.of(RIVAL, OTHER, innocent, OTHER)));
+        on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.Joined(SELF, IdOrder.LARGEST));
+        for (int round = 0; round < 2; round++) {
+            warnsAfterOneAnnouncementAt(Duration.ZERO);
+            on(TraceEvent.Kind.OBSERVATION, new ElectionObservation.ElectionStarted());
+        }
+
+        String doubt = conflicts.doubt().orElseThrow();
+        assertTrue(doubt.contains(RIVAL.toString()), doubt);
+        assertFalse(doubt.contains(innocent.toString()), doubt);
     }
 
     @Test

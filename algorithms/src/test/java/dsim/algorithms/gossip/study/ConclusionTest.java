@@ -2,6 +2,7 @@ package dsim.algorithms.gossip.study;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dsim.random.Seed;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +107,48 @@ class ConclusionTest {
         QuotedAlpha alpha = quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference));
 
         assertEquals(expected, alpha.conclusion());
+    }
+
+    /** The fit of the degrees gives α = 3.00. A reader would take that number for a "yes". */
+    @ParameterizedTest
+    @CsvSource({
+        "TOO_FEW, yyyyy, builds a power law, true",
+        "TOO_FEW, rrrrr, shows no power law, false",
+        "TOO_FEW, sssss, a test needs, true",
+        "NONE, sssss, shows no power law, false",
+        "HUBS, yyyyy, shows no power law, false",
+        "GROWING, yyyyy, shows no power law, false",
+        "BENT, yyyyy, remains open, true",
+        "MAYBE_BENT, yyyyy, may or may not, false",
+        "WEAK, yyyyy, may or may not, false"
+    })
+    void decidesTheAnswerAndWhetherItShowsTheFit(
+            Preference.Kind kind, String voters, String verdict, boolean showsFit) {
+        Choices choices = SimulatedRule.BY_DEGREE.choices(5, 50, new Random(1));
+        Preference preference = new Preference(kind, choices, Optional.of(new ChoiceFit(choices)));
+
+        List<String> answer = AlphaAnswer.ofOwnOverlay(
+                quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference)));
+
+        assertTrue(answer.get(0).contains(verdict), answer.get(0));
+        assertEquals(showsFit, String.join(" ", answer).contains("α = 3"), answer.toString());
+    }
+
+    /** Barabási and Albert's rule has α = 3. */
+    @ParameterizedTest
+    @CsvSource({"LINEAR, false", "PROBABLY_LINEAR, true"})
+    void quotesTheExactLawWithItsCertainty(Preference.Kind kind, boolean isOnlyProbable) {
+        Choices choices = SimulatedRule.BY_DEGREE.choices(10, 500, new Random(1));
+        Preference preference = new Preference(kind, choices, Optional.of(new ChoiceFit(choices)));
+
+        String answer = String.join(
+                " ", AlphaAnswer.ofOwnOverlay(quoted("rrrrr", 'r', OptionalDouble.empty(), Optional.of(preference))));
+
+        Matcher law = Pattern.compile("(probably )?has a power law with α = ([0-9.]*[0-9])")
+                .matcher(answer);
+        assertTrue(law.find(), answer);
+        assertEquals(isOnlyProbable, law.group(1) != null, answer);
+        assertEquals(3, Double.parseDouble(law.group(2)), 0.2);
     }
 
     @Test

@@ -1,0 +1,106 @@
+package dsim.scenarios.run.judge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dsim.check.Verdict;
+import dsim.scenarios.cli.console.Console;
+import dsim.scenarios.model.ExpectationSpec;
+import dsim.scenarios.program.Gap;
+import dsim.scenarios.program.WatchRule;
+import dsim.scenarios.request.Resolver;
+import dsim.scenarios.testkit.Shell;
+import dsim.trace.TraceEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A gap in the evidence leaves only those checks undecided that would have read the missing part. */
+class GapsInEvidenceTest {
+
+    private final Console console;
+
+    GapsInEvidenceTest(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("p.py"), "");
+        console = Shell.in(directory).console();
+    }
+
+    private ExpectationSpec claim(String check) {
+        String yaml = """
+                stop: {at: 1s}
+                nodes:
+                  p:
+                    python: p.py
+                    count: 2
+                    watch: [{line: 'add (.*)', link: $1}, {line: get, begin: get}, {line: 'got (.*)', end: $1}]
+                expect: [{%s}]
+                """.formatted(check);
+        return Resolver.forReading(console)
+                .scenario("s.yaml", yaml)
+                .unchanged()
+                .read()
+                .orThrow()
+                .claims()
+                .get(0);
+    }
+
+    private static GapsInEvidence gapOfP1(Gap.Kind kind, WatchRule.Key fact) {
+        return new GapsInEvidence(ImmutableList.of(new Gap("p1", kind, ImmutableSet.of(fact), "has a gap", "Mend it")));
+    }
+
+    private static Verdict verdict(boolean holds) {
+        return new Verdict("check", holds, 1, 0, TraceEvent.noNode(), "", Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        metric: overlay.components, max: 1   | MISSING  | LINK   | true
+        metric: overlay.components, max: 1   | MISSING  | UNLINK | true
+        metric: overlay.components, max: 1   | MISSING  | BEGIN  | false
+        metric: messages.sent, max: 1        | MISSING  | LINK   | false
+        linearizable: register               | MISSING  | BEGIN  | true
+        linearizable: register               | MISSING  | END    | true
+        linearizable: register               | MISSING  | LINK   | false
+        always: {never-prints: a}            | CUT_LINE | LINK   | true
+        always: {never-prints: a, node: p2}  | CUT_LINE | LINK   | false
+        """)
+    void turnsOnlyAPassIntoVacuousAndWarnsBesideAFailure(
+            String check, Gap.Kind kind, WatchRule.Key fact, boolean matters) {
+        GapsInEvidence gaps = gapOfP1(kind, fact);
+        ExpectationSpec claim = claim(check);
+
+        assertEquals(matters, gaps.qualified(claim, verdict(true)).isVacuous());
+        assertEquals(verdict(false), gaps.qualified(claim, verdict(false)));
+        assertEquals(List.of(), gaps.warnings(List.of(claim), List.of(verdict(true))));
+        assertEquals(
+                matters ? List.of("p1 has a gap. Mend it") : List.of(),
+                gaps.warnings(List.of(claim), List.of(verdict(false))));
+    }
+
+    @Test
+    void doubtsEvenAFailureIfFactsMayHaveBeenMisread() {
+        GapsInEvidence gaps = gapOfP1(Gap.Kind.MISLEADING, WatchRule.Key.END);
+
+        assertTrue(
+                gaps.qualified(claim("linearizable: register"), verdict(false)).isVacuous());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXIT, true", "MISSING, false"})
+    void takesNoOtherGapForAnExit(Gap.Kind kind, boolean isVacuous) {
+        ExpectationSpec claim = claim("always: {never-prints: a}");
+
+        Verdict verdict = gapOfP1(kind, WatchRule.Key.LINK)
+                .afterExits(claim, verdict(true), List.of(claim), node -> Optional.empty());
+
+        assertEquals(isVacuous, verdict.isVacuous());
+    }
+}
