@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,29 @@ class SavedTextTest {
     @Test
     void keepsTheRestOfADamagedStoredFile() {
         assertEquals("é\ufffdé", SavedText.decodeLenient(HexFormat.of().parseHex("c3a9ffc3a9")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "00fF | 00fF",
+                "0x00 0Xff | 00ff",
+                "\ufeff\"00\t'ff'\" | 00ff",
+                "00f |",
+                "00fg |",
+                "100x00 |",
+                "`` |"
+            })
+    void findsTheDigitsOfWholeBytes(String text, String digits) {
+        assertEquals(Optional.ofNullable(digits), SavedText.hexDigits(text));
+    }
+
+    @Test
+    void removesOnlyALeadingMark() {
+        assertEquals("a\ufeff", SavedText.unmarked("\ufeffa\ufeff"));
+        assertEquals("a", SavedText.unmarked("a"));
     }
 
     private static List<Integer> refusedAt(byte[] bytes) {

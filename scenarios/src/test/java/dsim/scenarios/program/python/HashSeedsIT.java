@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsim.scenarios.cli.console.ExitCode;
+import dsim.scenarios.replay.Consent;
+import dsim.scenarios.request.RecordSource;
+import dsim.scenarios.request.Resolver;
 import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import dsim.sim.socket.ProgramException;
@@ -117,6 +120,24 @@ class HashSeedsIT {
                         .asInt(-1))
                 .as(said.err())
                 .isEqualTo(links);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"edition: 7 | 1", "edition: 7, hash: shared | 0"})
+    void aRecordKeepsTheEditionAndTheHashThatItsUserWrote(String keys, int changedKeys) throws IOException {
+        scenario(keys, "");
+        hashes("run s.yaml --nodes 1 --out saved");
+
+        RecordSource record =
+                (RecordSource) new Resolver(Shell.in(lab.directory()).console(), Consent.NEEDLESS)
+                        .run("saved")
+                        .source();
+
+        assertThat(record.todaysDefaults())
+                .hasSize(changedKeys)
+                .allMatch(edit -> edit.path().equals("nodes.p.hash"));
     }
 
     @Test
