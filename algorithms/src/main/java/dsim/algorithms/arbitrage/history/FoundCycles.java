@@ -1,9 +1,6 @@
 package dsim.algorithms.arbitrage.history;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Multiset;
 import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleEnded;
@@ -11,20 +8,17 @@ import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.protocol.Cycle;
 import dsim.algorithms.arbitrage.protocol.Gain;
-import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
 import dsim.check.Measurement;
 import dsim.trace.MessageSink;
 import dsim.trace.TraceEvent;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cycles that count for the answer and for the metric {@code arbitrage.opportunities}.
@@ -67,20 +61,26 @@ public final class FoundCycles implements MessageSink {
         }
     }
 
-    private record Finding(Address detector, ImmutableList<Currency> currencies) {}
+    /** A reported route. Its field is null as long as no report of the route has been settled. */
+    private static final class Settled {
+        @Nullable
+        Route route;
+    }
 
-    /** The latest report of an open cycle, with its {@linkplain Cycle#route route} in words. */
-    private record Report(String name, Gain gain, Route route) {}
+    /** The latest report of an open cycle, which a later datagram may still show to be transient. */
+    private record Report(Settled earlier, Gain gain, Route route) {}
 
-    /** All reported routes, in the order of their first reports. */
-    private final Set<String> reported = new LinkedHashSet<>();
+    /** What one detector has received and reported. */
+    private static final class Detector {
+        final Map<RouteKey, Report> open = new LinkedHashMap<>();
+        List<Quote> lastDatagram = List.of();
+        int finds;
+    }
 
-    /** The latest report of each open cycle, which a later datagram may still show to be transient. */
-    private final Map<Finding, Report> latest = new LinkedHashMap<>();
+    /** All reported routes by their {@linkplain Cycle#route names}, in the order of their first reports. */
+    private final Map<String, Settled> reported = new LinkedHashMap<>();
 
-    private final Map<String, Route> settled = new HashMap<>();
-    private final Multiset<Address> finds = HashMultiset.create();
-    private final Map<Address, Quotes> lastDatagram = new HashMap<>();
+    private final Map<Address, Detector> detectors = new LinkedHashMap<>();
     private boolean hasFullDatagram;
     private long expired;
     private long endedByPrice;
@@ -88,18 +88,19 @@ public final class FoundCycles implements MessageSink {
     @Override
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.DELIVER && event.subject() instanceof Quotes datagram) {
-            lastDatagram.put(event.node(), datagram);
+            detectorOf(event).lastDatagram = datagram.quotes();
             // A feed leaves the last place empty rather than separate the two directions of a pair.
             hasFullDatagram |= datagram.quotes().size() >= Quotes.MOST - 1;
         } else if (event.kind() == TraceEvent.Kind.ACTION && event.subject() instanceof Quotes table) {
-            lastDatagram.put(event.node(), table); // offline, each table arrives whole
+            detectorOf(event).lastDatagram = table.quotes(); // offline, each table arrives whole
         } else if (event.subject() instanceof CycleFound found) {
             report(event, found.cycle(), /* isNew= */ true);
         } else if (event.subject() instanceof CycleRepriced repriced) {
             report(event, repriced.cycle(), /* isNew= */ false);
         } else if (event.subject() instanceof CycleEnded ended) {
-            Report last = latest.remove(new Finding(event.node(), ended.cycle().currencies()));
-            boolean wasTransient = last != null && close(event.node(), last, !ended.isStale()) > 0;
+            Detector detector = detectorOf(event);
+            Report last = detector.open.remove(new RouteKey(ended.cycle()));
+            boolean wasTransient = last != null && close(detector, last, !ended.isStale()) > 0;
             if (ended.isStale()) {
                 expired++;
             } else if (!wasTransient) {
@@ -108,35 +109,40 @@ public final class FoundCycles implements MessageSink {
         }
     }
 
-    private void report(TraceEvent event, Cycle cycle, boolean isNew) {
-        Finding finding = new Finding(event.node(), cycle.currencies());
-        Report before = latest.remove(finding);
-        if (before == null) {
-            reported.add(cycle.route());
-            open(finding, event.timeNanos(), cycle.route(), Gain.of(cycle), isNew ? 1 : 0);
-        } else {
-            int withdrawn = close(event.node(), before, !isNew); // it is new if a crash has ended it without a report
-            open(finding, event.timeNanos(), before.name(), before.gain().requoted(cycle), isNew ? 1 : withdrawn);
-        }
+    private Detector detectorOf(TraceEvent event) {
+        return detectors.computeIfAbsent(event.node(), any -> new Detector());
     }
 
-    private void open(Finding finding, long nanos, String name, Gain gain, int times) {
-        Quotes datagram = lastDatagram.get(finding.detector());
-        boolean mayBeRounding = gain.mayBeRounding(() -> datagram == null ? List.of() : datagram.quotes());
+    private void report(TraceEvent event, Cycle cycle, boolean isNew) {
+        Detector detector = detectorOf(event);
+        long nanos = event.timeNanos();
+        detector.open.compute(new RouteKey(cycle), (any, before) -> {
+            if (before == null) {
+                Settled earlier = reported.computeIfAbsent(cycle.route(), name -> new Settled());
+                return open(detector, nanos, earlier, Gain.of(cycle), isNew ? 1 : 0);
+            }
+            int withdrawn = close(detector, before, !isNew); // it is new if a crash has ended it without a report
+            return open(detector, nanos, before.earlier(), before.gain().requoted(cycle), isNew ? 1 : withdrawn);
+        });
+    }
+
+    private static Report open(Detector detector, long nanos, Settled earlier, Gain gain, int times) {
+        boolean mayBeRounding = gain.mayBeRounding(() -> detector.lastDatagram);
         Route route =
                 new Route(nanos, times, mayBeRounding ? times : 0, nanos, gain.cycle(), gain.profit(), mayBeRounding);
-        latest.put(finding, new Report(name, gain, route));
-        finds.add(finding.detector(), times);
+        detector.finds += times;
+        return new Report(earlier, gain, route);
     }
 
     /** Settles or withdraws the latest report of a cycle, and returns the number of withdrawn finds. */
-    private int close(Address detector, Report report, boolean hasNewPrice) {
+    private int close(Detector detector, Report report, boolean hasNewPrice) {
         Route route = report.route();
-        if (hasNewPrice && hasFullDatagram && wasHalfArrived(route.peak(), detector)) {
-            finds.remove(detector, route.times());
+        if (hasNewPrice && hasFullDatagram && wasHalfArrived(route.peak(), detector.lastDatagram)) {
+            detector.finds -= route.times();
             return route.times();
         }
-        settled.merge(report.name(), route, Route::and);
+        Settled earlier = report.earlier();
+        earlier.route = earlier.route == null ? route : earlier.route.and(route);
         return 0;
     }
 
@@ -144,16 +150,14 @@ public final class FoundCycles implements MessageSink {
      * Whether the last datagram shows that a price of the cycle was already outdated at the time of the cycle's newest
      * price.
      */
-    private boolean wasHalfArrived(Cycle cycle, Address detector) {
+    private static boolean wasHalfArrived(Cycle cycle, List<Quote> datagram) {
         long newest = cycle.steps().stream()
                 .mapToLong(step -> step.quote().micros())
                 .max()
                 .orElse(0);
-        Quotes datagram = lastDatagram.get(detector);
-        return datagram != null
-                && datagram.quotes().stream()
-                        .filter(quote -> quote.micros() <= newest)
-                        .anyMatch(quote -> cycle.steps().stream().anyMatch(step -> replaces(quote, step.quote())));
+        return datagram.stream()
+                .filter(quote -> quote.micros() <= newest)
+                .anyMatch(quote -> cycle.steps().stream().anyMatch(step -> replaces(quote, step.quote())));
     }
 
     private static boolean replaces(Quote quote, Quote old) {
@@ -168,10 +172,14 @@ public final class FoundCycles implements MessageSink {
 
     /** The routes, with the largest clear gain first. */
     public List<Route> ranked() {
-        Map<String, Route> all = new HashMap<>(settled);
-        latest.forEach((finding, report) -> all.merge(report.name(), report.route(), Route::and));
-        return reported.stream()
-                .flatMap(route -> Optional.ofNullable(all.get(route)).stream())
+        Map<Settled, @Nullable Route> all = new LinkedHashMap<>();
+        reported.values().forEach(each -> all.put(each, each.route));
+        detectors.values().stream()
+                .flatMap(detector -> detector.open.values().stream())
+                .sorted(Comparator.comparingLong(report -> report.route().peakNanos()))
+                .forEach(report -> all.merge(report.earlier(), report.route(), Route::and));
+        return all.values().stream()
+                .filter(Objects::nonNull)
                 .sorted(Route.BEST_FIRST)
                 .toList();
     }
@@ -183,14 +191,17 @@ public final class FoundCycles implements MessageSink {
 
     /** How often a cycle has become profitable for a detector. */
     public int findsOf(Address detector) {
-        return finds.count(detector);
+        Detector known = detectors.get(detector);
+        return known == null ? 0 : known.finds;
     }
 
     /**
      * How often a cycle has become profitable, summed over all detectors. The parts say how many have ended, and why.
      */
     public Measurement count() {
-        double found = finds.size();
+        double found = detectors.values().stream()
+                .mapToLong(detector -> detector.finds)
+                .sum();
         return Measurement.of(
                 1, found, ImmutableMap.of("found", found, "stale", (double) expired, "past", (double) endedByPrice));
     }

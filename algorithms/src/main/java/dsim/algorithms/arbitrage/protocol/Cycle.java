@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -108,7 +109,7 @@ public record Cycle(ImmutableList<Step> steps) {
             Step others = other.steps.get(i);
             if (own.isInverse() != others.isInverse()
                     || own.quote().price() != others.quote().price()
-                    || !own.quote().offer().equals(others.quote().offer())) {
+                    || !Objects.equals(own.quote().offer(), others.quote().offer())) {
                 return false;
             }
         }

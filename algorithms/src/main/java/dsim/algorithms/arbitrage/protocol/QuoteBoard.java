@@ -101,6 +101,9 @@ public final class QuoteBoard {
     private final NoCycleProof noLargerCycle;
     private final Map<ImmutableList<Currency>, Tracked> tracked = new LinkedHashMap<>();
 
+    /** The values of {@link #tracked}. Each quote goes through all of them, which is quicker in an array. */
+    private Tracked[] inOrder = {};
+
     private final Search method;
     private final boolean searchesBeyondRounding;
     private final boolean agesFromArrival;
@@ -273,6 +276,7 @@ public final class QuoteBoard {
         potentials.hold(suspect);
         int[] steps = cycle.steps().stream().mapToInt(rates::numberOf).toArray();
         tracked.put(cycle.currencies(), new Tracked(Gain.of(cycle), steps, suspect));
+        inOrder = tracked.values().toArray(new Tracked[0]);
         return new Update(Change.FOUND, cycle);
     }
 
@@ -348,7 +352,7 @@ public final class QuoteBoard {
     private List<Tracked> requoted() {
         long bits = rates.takeRequoted();
         List<Tracked> requoted = new ArrayList<>();
-        for (Tracked known : tracked.values()) {
+        for (Tracked known : inOrder) {
             if ((known.bits & bits) != 0 && !isUpToDate(known)) {
                 requoted.add(known);
             }
@@ -359,23 +363,29 @@ public final class QuoteBoard {
     /** Whether all quotes of a cycle are still in effect. */
     private boolean isUpToDate(Tracked known) {
         for (int i = 0; i < known.steps.length; i++) {
-            int step = known.steps[i];
-            Quote last = known.gain.cycle().steps().get(i).quote();
-            if (rates.cost(step) == Rates.IMPOSSIBLE || !Objects.equals(rates.quote(step), last)) {
+            if (!isInEffect(known.steps[i], known.gain.cycle().steps().get(i).quote())) {
                 return false;
             }
         }
         return true;
     }
 
+    /** The timestamps are compared first, because the generated {@code equals} of a record is slow in Java 17. */
+    private boolean isInEffect(int step, Quote quote) {
+        Quote now = rates.cost(step) == Rates.IMPOSSIBLE ? null : rates.quote(step);
+        return now != null && now.micros() == quote.micros() && Objects.equals(now, quote);
+    }
+
     /** Gives a cycle its current quotes, or ends it. */
     private Update review(Tracked known) {
         ImmutableList.Builder<Step> steps = ImmutableList.builderWithExpectedSize(known.steps.length);
-        for (int step : known.steps) {
+        for (int i = 0; i < known.steps.length; i++) {
+            int step = known.steps[i];
             if (rates.cost(step) == Rates.IMPOSSIBLE) {
                 return end(known, Change.EXPIRED);
             }
-            steps.add(rates.offer(step));
+            Step last = known.gain.cycle().steps().get(i);
+            steps.add(isInEffect(step, last.quote()) ? last : rates.offer(step));
         }
         Cycle cycle = new Cycle(steps.build());
         Gain gain = known.gain.requoted(cycle);
@@ -389,6 +399,7 @@ public final class QuoteBoard {
     private Update end(Tracked known, Change change) {
         isSearched = false;
         tracked.remove(known.gain.cycle().currencies());
+        inOrder = tracked.values().toArray(new Tracked[0]);
         if (tracked.values().stream().noneMatch(other -> other.suspect == known.suspect)) {
             potentials.release(known.suspect);
         }

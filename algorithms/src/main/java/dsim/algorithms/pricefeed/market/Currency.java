@@ -98,7 +98,9 @@ public record Currency(int number, Code code) implements Comparable<Currency> {
 
     @Override
     public int compareTo(Currency other) {
-        return code.text().compareTo(other.code.text());
+        return fitsDatagram() && other.fitsDatagram()
+                ? Integer.compare(number, other.number)
+                : code.text().compareTo(other.code.text());
     }
 
     @Override
