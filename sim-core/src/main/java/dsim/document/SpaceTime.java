@@ -34,21 +34,6 @@ public record SpaceTime(
         ImmutableMap<String, Object> scene)
         implements Section {
 
-    /** A diagram without a player. */
-    public SpaceTime(
-            String title,
-            String caption,
-            ImmutableList<String> nodes,
-            ImmutableList<String> kinds,
-            ImmutableList<String> names,
-            ImmutableList<String> texts,
-            ImmutableList<Span> spans,
-            ImmutableList<Mark> marks,
-            long endNanos,
-            ImmutableMap<String, byte[]> events) {
-        this(title, caption, nodes, kinds, names, texts, spans, marks, endNanos, events, ImmutableMap.of());
-    }
-
     /**
      * A state that lasts, such as a role or a fault.
      *
@@ -75,8 +60,7 @@ public record SpaceTime(
                 texts,
                 spans,
                 ImmutableList.<Mark>builder().add(first).addAll(marks).build(),
-                endNanos,
-                events);
+                endNanos, events, ImmutableMap.of());
     }
 
     @Override

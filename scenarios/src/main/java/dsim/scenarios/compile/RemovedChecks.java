@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 public record RemovedChecks(ImmutableSet<String> checks, boolean isShipped) {
 
     public static final String KEY = ExpectationsFormat.AS_WRITTEN_KEY;
-    public static final RemovedChecks NONE = new RemovedChecks(ImmutableSet.of());
+    public static final RemovedChecks NONE = new RemovedChecks(ImmutableSet.of(), false);
 
     /** The starting value for a shipped scenario, before any change. */
     public static final RemovedChecks SHIPPED = new RemovedChecks(ImmutableSet.of(), true);
@@ -36,11 +36,6 @@ public record RemovedChecks(ImmutableSet<String> checks, boolean isShipped) {
 
     private static final ImmutableList<String> SUBJECTS =
             ImmutableList.of("always", "eventually", "finally", "sometimes", "metric", "linearizable");
-
-    /** The checks of a user's own scenario. */
-    public RemovedChecks(ImmutableSet<String> checks) {
-        this(checks, false);
-    }
 
     /**
      * Removes the checks that no longer apply from a changed scenario. A check that was changed too is meant for the
@@ -75,7 +70,7 @@ public record RemovedChecks(ImmutableSet<String> checks, boolean isShipped) {
                 .toList();
         checks.items().removeAll(removed);
         return new RemovedChecks(
-                removed.stream().flatMap(check -> name(check).stream()).collect(ImmutableSet.toImmutableSet()));
+                removed.stream().flatMap(check -> name(check).stream()).collect(ImmutableSet.toImmutableSet()), false);
     }
 
     /** Whether an entry of {@code expect} holds only as written. */

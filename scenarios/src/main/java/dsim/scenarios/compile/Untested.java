@@ -66,12 +66,7 @@ public record Untested(
                 setAside, ImmutableSet.of(), ImmutableSet.of(), ImmutableSetMultimap.of(), ImmutableSetMultimap.of());
     }
 
-    /** For a single run. */
-    public static Untested of(ParseResult reading) {
-        return of(reading, List.of());
-    }
-
-    /** For a command that also judges the checks at some positions without random faults. */
+    /** For a command that runs the scenario, and judges the checks at some positions also without random faults. */
     public static Untested of(ParseResult reading, List<Integer> judgedAlone) {
         Scenario scenario = reading.orThrow();
         long overAt = endOfRandomFaults(scenario);

@@ -15,10 +15,5 @@ public record Reach(
         ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports, boolean hasPartners) {
 
     /** Nodes are reached by their names, and on the default port of their algorithm. */
-    public static final Reach DEFAULT = new Reach(ImmutableListMultimap.of(), ImmutableMap.of());
-
-    /** Creates a reach with only these hosts and ports. */
-    public Reach(ImmutableListMultimap<Address, String> hosts, ImmutableMap<Address, Integer> ports) {
-        this(hosts, ports, false);
-    }
+    public static final Reach DEFAULT = new Reach(ImmutableListMultimap.of(), ImmutableMap.of(), false);
 }

@@ -20,11 +20,6 @@ import java.util.stream.Collectors;
  */
 public record Verification(RecordedRun run, Replay replay) {
 
-    /** Replays a record, without listeners. */
-    public static Verification of(RecordedRun run) throws IOException {
-        return of(run, new SimulatedRun(run.scenario()));
-    }
-
     /** Replays a record by executing {@code again}, a simulation of the record's scenario that has not started. */
     public static Verification of(RecordedRun run, SimulatedRun again) throws IOException {
         try (LogComparison log =

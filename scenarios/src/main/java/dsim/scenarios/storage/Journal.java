@@ -260,13 +260,9 @@ public final class Journal implements Closeable {
      * Appends a run.
      *
      * @param point the {@linkplain #keyOf key} of the point
-     * @throws IOException if it cannot be written
+     * @param more a JSON object that says more than the summary; {@link #details} returns it
+     * @throws IOException if the run cannot be written
      */
-    public void keep(String point, RunSummary note) throws IOException {
-        keep(point, note, ImmutableMap.of());
-    }
-
-    /** Appends a run with a JSON object that says more than its summary. {@link #details} returns the object. */
     public void keep(String point, RunSummary note, Map<String, ?> more) throws IOException {
         String name = name(point, note.seed());
         ImmutableMap.Builder<String, Object> line =

@@ -130,7 +130,7 @@ public record StoredRecord(String text, Map<?, ?> fields, Origin origin) {
 
     /** Whether its hash proves that the file was modified. */
     public boolean isModified() {
-        return (isHashed() || origin.isAlwaysHashed()) && !RunRecord.isIntact(text, true);
+        return (isHashed() || origin.isAlwaysHashed()) && !RunRecord.isIntact(text);
     }
 
     /** Whether the record has random faults, and is of a release up to 0.7.0. */

@@ -75,7 +75,7 @@ class JournalTest {
         List<String> metrics = List.of("messages.sent", RunState.UNHASHED, Checker.UNHASHED);
         try (Journal journal = Journal.open(file(), BUILD, false)) {
             for (int seed = 1; seed <= metrics.size(); seed++) {
-                journal.keep(POINT, run(seed, metrics.get(seed - 1)));
+                journal.keep(POINT, run(seed, metrics.get(seed - 1)), ImmutableMap.of());
             }
         }
 

@@ -121,7 +121,7 @@ final class StudentPages {
 
     private static List<Section> sections(ScenarioShrinker.Failing failing, ScenarioDraft shown, Path scenario) {
         List<Section> sections =
-                new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty()));
+                new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty(), any -> true));
         // The assumptions are those of dsim's actors, not of the student's programs.
         sections.removeIf(
                 section -> List.of("test", "assumptions").contains(section.key()) || section instanceof Answer);

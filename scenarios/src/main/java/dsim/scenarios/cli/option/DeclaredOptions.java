@@ -53,13 +53,9 @@ public final class DeclaredOptions<O extends Record> {
     /**
      * The record with the values on the command line.
      *
+     * @param ignored the options that count as not given
      * @throws UsageException if a value is invalid, or the record rejects the values
      */
-    public O read(Console console, ParseResult parsed) {
-        return read(console, parsed, List.of());
-    }
-
-    /** Like {@link #read(Console, ParseResult)}, as if some options had not been given. */
     public O read(Console console, ParseResult parsed, List<String> ignored) {
         ImmutableMap.Builder<String, Tree> given = ImmutableMap.builder();
         ImmutableMap<ArgSpec, ArgSpec> borrowed = borrowed(parsed);

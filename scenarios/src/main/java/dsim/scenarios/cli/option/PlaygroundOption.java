@@ -29,13 +29,9 @@ public final class PlaygroundOption {
     /**
      * The program of the report; none if the option is not given.
      *
+     * @param changes the changes of the scenario. Runs in the browser must not bring back an outdated question
      * @throws UsageException if this build has no simulator for browsers, or none with the algorithms of the scenario
      */
-    public PageProgram program(Console console, ParseResult scenario) {
-        return program(console, scenario, new Changes(ImmutableMap.of()));
-    }
-
-    /** The program for a changed scenario. Runs in the browser must not bring back an outdated question. */
     public PageProgram program(Console console, ParseResult scenario, Changes changes) {
         if (!isLive) {
             return PageProgram.NONE;

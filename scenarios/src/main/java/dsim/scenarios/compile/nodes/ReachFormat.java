@@ -85,7 +85,7 @@ final class ReachFormat {
                             text,
                             text);
                 }));
-        return new Reach(names, ImmutableMap.copyOf(ports));
+        return new Reach(names, ImmutableMap.copyOf(ports), false);
     }
 
     /**

@@ -65,19 +65,10 @@ public final class FailureReport {
     }
 
     /**
-     * All sections about a scenario that fails.
-     *
-     * @param file where it is written
-     * @param neighbour the file with the scenario that passes without the last fault
-     */
-    public static ImmutableList<Section> sections(
-            ScenarioShrinker.Failing smallest, String file, Optional<String> neighbour) {
-        return sections(smallest, file, neighbour, any -> true);
-    }
-
-    /**
      * All sections about a scenario that fails, with a choice of its variations.
      *
+     * @param file where the scenario is written
+     * @param neighbour the file with the scenario that passes without the last fault
      * @param mayMatter chooses the variations that the short answer explains
      */
     public static ImmutableList<Section> sections(

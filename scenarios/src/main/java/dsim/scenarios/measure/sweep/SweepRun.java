@@ -1,6 +1,7 @@
 package dsim.scenarios.measure.sweep;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsim.random.Seed;
 import dsim.reports.stats.StopRule;
 import dsim.reports.stats.Summary;
@@ -173,7 +174,7 @@ public final class SweepRun {
         }
         for (int i = 0; i < finished.size(); i++) {
             try {
-                journal.keep(batch.progress().key, finished.get(i));
+                journal.keep(batch.progress().key, finished.get(i), ImmutableMap.of());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -116,14 +116,10 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         return SEALED.matcher(text).replaceFirst("$1$2");
     }
 
-    /**
-     * Whether the hash of a record matches its text. Line ends, indentation and a byte order mark do not count.
-     *
-     * @param isHashed whether the version that wrote the record adds a hash
-     */
-    public static boolean isIntact(String text, boolean isHashed) {
+    /** Whether a record has a hash that matches its text. Line ends, indentation and a byte order mark do not count. */
+public static boolean isIntact(String text) {
         if (!text.contains('"' + SEAL + '"')) {
-            return !isHashed;
+            return false;
         }
         try {
             return hasRightSeal(asWritten(text)) || hasRightSeal(JsonPrinter.print(JsonReader.object(asWritten(text))));
