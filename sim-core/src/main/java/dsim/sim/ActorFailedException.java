@@ -11,7 +11,6 @@ public final class ActorFailedException extends RuntimeException {
 
     private final transient Address node;
     private final long timeNanos;
-    private final transient Object during;
 
     ActorFailedException(Address node, long timeNanos, Object during, Throwable cause) {
         super(
@@ -20,7 +19,6 @@ public final class ActorFailedException extends RuntimeException {
                 cause);
         this.node = node;
         this.timeNanos = timeNanos;
-        this.during = during;
     }
 
     public Address node() {
@@ -30,10 +28,5 @@ public final class ActorFailedException extends RuntimeException {
     /** Returns the time of the failure, in virtual time since the run began. */
     public Duration at() {
         return Duration.ofNanos(timeNanos);
-    }
-
-    /** The message, timer or other event that it handled. */
-    public Object during() {
-        return during;
     }
 }

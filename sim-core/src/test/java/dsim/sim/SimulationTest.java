@@ -385,7 +385,7 @@ final class SimulationTest {
 
         assertEquals("b", failed.node().host());
         assertEquals(MS, failed.at());
-        assertEquals(new Say.Number(1), failed.during());
+        assertTrue(failed.getMessage().endsWith("while it handled Number"), failed.getMessage());
         assertEquals("broken", failed.getCause().getMessage());
     }
 

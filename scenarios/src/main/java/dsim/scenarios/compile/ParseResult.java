@@ -60,11 +60,6 @@ public record ParseResult(
         return DiagnosticFormatter.of(problems, "problem", width) + DiagnosticFormatter.of(warnings, "warning", width);
     }
 
-    /** The formatted warnings, terminated by a line end; empty if there are none. */
-    public String warningReport() {
-        return DiagnosticFormatter.of(warnings, "warning");
-    }
-
     /**
      * The scenario.
      *

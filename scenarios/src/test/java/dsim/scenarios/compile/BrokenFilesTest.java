@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.scenarios.yaml.DiagnosticFormatter;
 import dsim.scenarios.yaml.ResourceLoader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class BrokenFilesTest {
 
         ParseResult reading = read(file);
 
-        String said = reading.problemReport() + reading.warningReport();
+        String said = reading.problemReport() + DiagnosticFormatter.of(reading.warnings(), "warning");
         if (Boolean.getBoolean("renew")) {
             Files.writeString(golden, said);
         }

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
+import dsim.scenarios.yaml.DiagnosticFormatter;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.testkit.SeededTest;
 import java.io.IOException;
@@ -109,7 +110,7 @@ class ScenarioFuzzTest {
         reading.warnings().forEach(problem -> Places.assertInside(problem.place()));
         reading.problems().forEach(problem -> assertTrue(problem.sentence().length() > 8, problem.sentence()));
         assertTrue(
-                (reading.problemReport() + reading.warningReport())
+                (reading.problemReport() + DiagnosticFormatter.of(reading.warnings(), "warning"))
                         .lines()
                         .allMatch(line -> line.codePointCount(0, line.length()) <= 100),
                 reading.problemReport());

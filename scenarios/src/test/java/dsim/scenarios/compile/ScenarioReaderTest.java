@@ -39,6 +39,7 @@ import dsim.scenarios.model.Start;
 import dsim.scenarios.model.Stop;
 import dsim.scenarios.model.Sweep;
 import dsim.scenarios.schema.Scope;
+import dsim.scenarios.yaml.DiagnosticFormatter;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.sim.Encoding;
 import dsim.sim.TieBreaking;
@@ -359,7 +360,7 @@ class ScenarioReaderTest {
     void readsTheDocumentedSample() {
         ParseResult reading = READER.read("bully-leader-crash.yaml", FORMAT, Overrides.none());
 
-        assertEquals("", reading.problemReport() + reading.warningReport());
+        assertEquals("", reading.problemReport() + DiagnosticFormatter.of(reading.warnings(), "warning"));
         Scenario scenario = reading.orThrow();
         assertEquals(
                 ImmutableList.of("seed", "peer", "n", "p"),
@@ -503,7 +504,7 @@ class ScenarioReaderTest {
                                                            ^^^^^ no fault of this scenario triggers 'crash'.
                  10:40  {eventually: leader-agreed, after: cut}
                                                            ^^^ no fault of this scenario triggers 'cut'.
-                """, reading.warningReport());
+                """, DiagnosticFormatter.of(reading.warnings(), "warning"));
         assertTrue(reading.scenario().isPresent());
     }
 

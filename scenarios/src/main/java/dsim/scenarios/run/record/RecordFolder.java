@@ -171,17 +171,4 @@ public final class RecordFolder {
             Files.move(half, Files.createFile(whole), StandardCopyOption.ATOMIC_MOVE);
         }
     }
-
-    /** Writes or replaces the record atomically. */
-    public void write(String record) throws IOException {
-        Files.createDirectories(directory);
-        removeAbandoned();
-        Path half = half(directory, RUN);
-        try {
-            Files.writeString(half, record, StandardCharsets.UTF_8);
-            Files.move(half, directory.resolve(RUN), StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(half);
-        }
-    }
 }

@@ -1,6 +1,7 @@
 package dsim.scenarios.run.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,7 +30,7 @@ class RecordFolderTest {
         Path inTheWay = Files.createDirectories(directory.resolve(RecordFolder.RUN));
         Files.writeString(inTheWay.resolve("file"), "");
 
-        assertThrows(IOException.class, () -> new RecordFolder(directory).write("{}"));
+        assertFalse(new RecordFolder(directory).writeIfAbsent("{}"));
 
         assertEquals(ImmutableList.of(RecordFolder.RUN), files());
     }
@@ -47,7 +48,7 @@ class RecordFolderTest {
         Files.writeString(directory.resolve("events.jsonl.999999999.half"), "{");
         Files.writeString(directory.resolve("events.jsonl.1.half"), "{"); // the first process is always alive
 
-        new RecordFolder(directory).write("{}");
+        new RecordFolder(directory).writeIfAbsent("{}");
 
         assertEquals(ImmutableList.of("events.jsonl.1.half", RecordFolder.RUN), files());
     }
