@@ -8,10 +8,10 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.math.Quantiles;
 import com.google.common.util.concurrent.internal.InternalFutureFailureAccess;
 import dsim.algorithms.arbitrage.protocol.QuoteBoard;
+import dsim.scenarios.workspace.CodeFingerprint;
 import dsim.sim.Simulation;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,21 +208,9 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
                         Graph.class,
                         ImmutableList.class,
                         InternalFutureFailureAccess.class)
-                .map(Bench::home);
+                .map(type -> CodeFingerprint.home(type).toString());
         return Stream.concat(needed, Stream.of(System.getProperty("java.class.path")))
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    private static String home(Class<?> type) {
-        try {
-            return Path.of(type.getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new AssertionError("unknown location of class " + type, e);
-        }
     }
 }

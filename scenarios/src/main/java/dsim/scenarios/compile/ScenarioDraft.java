@@ -6,7 +6,7 @@ import dsim.fault.FaultSchedule;
 import dsim.scenarios.compile.nodes.ProgramPaths;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.ResolvedText;
@@ -189,14 +189,14 @@ public final class ScenarioDraft {
      */
     public static Tree entry(FaultSchedule.Entry fault, boolean mayBeIdle) {
         String lasting = fault.lasting()
-                .map(duration -> "for: " + Quantity.DURATION.text(duration.toNanos()) + ", ")
+                .map(duration -> "for: " + ValueTypes.text(duration) + ", ")
                 .orElse("");
         boolean isOfMessage = fault.fault().singleMessage().isPresent();
         String at =
-                isOfMessage ? "" : "at: " + Quantity.DURATION.text(fault.at().toNanos()) + ", ";
+                isOfMessage ? "" : "at: " + ValueTypes.text(fault.at()) + ", ";
         String wait = fault.waitForSend().isZero()
                 ? ""
-                : "wait-for-send: " + Quantity.DURATION.text(fault.waitForSend().toNanos()) + ", ";
+                : "wait-for-send: " + ValueTypes.text(fault.waitForSend()) + ", ";
         return value("{" + at + wait + lasting + fault.text().replaceFirst(" ", ": ")
                 + (fault.isRandom() ? ", random: true" : "") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
     }

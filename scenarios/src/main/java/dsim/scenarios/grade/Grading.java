@@ -256,9 +256,7 @@ public final class Grading {
     }
 
     private GradedRun run(Scenario scenario, Submission submission) {
-        ImmutableSet<Address> teachers = scenario.groups().stream()
-                .filter(group -> submission.teachers().contains(group.name()))
-                .flatMap(group -> group.addresses().stream())
+        ImmutableSet<Address> teachers = scenario.nodes(group -> submission.teachers().contains(group.name()))
                 .collect(ImmutableSet.toImmutableSet());
         Incidents ofDrawn = new Incidents(scenario, teachers);
         Incidents ofPlan = new Incidents(scenario, teachers);

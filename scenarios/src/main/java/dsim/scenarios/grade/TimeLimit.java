@@ -10,7 +10,7 @@ import dsim.scenarios.program.process.ProcessorTime;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.text.RunText;
-import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.sim.socket.ProgramException;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class TimeLimit implements StepListener {
     void check(RunResult result, Optional<String> exit) {
         if (isExceeded) {
             throw new ProgramException("seed " + result.scenario().seed() + " had reached only "
-                    + RunText.time(result.virtualNanos()) + " after " + Quantity.DURATION.text(limit.toNanos())
+                    + RunText.time(result.virtualNanos()) + " after " + ValueTypes.text(limit)
                     + " of processor time and " + Numbers.counted(messages, "message") + " (--for allows more)" + place
                     + exit.map(text -> "; " + text).orElse(""));
         }

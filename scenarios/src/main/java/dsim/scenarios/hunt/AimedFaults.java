@@ -64,7 +64,7 @@ public final class AimedFaults {
         ImmutableList<FaultSchedule.Entry> aimed = Streams.mapWithIndex(
                         scenario.withDrawnFaults().faults().entries().stream()
                                 .skip(scenario.faults().entries().size()),
-                        (fault, i) -> moved(Objects.requireNonNull(fault), Duration.ofNanos(times.get((int) i))))
+                        (fault, i) -> Objects.requireNonNull(fault).with(Duration.ofNanos(times.get((int) i)), fault.fault()))
                 .sorted(Comparator.comparing(FaultSchedule.Entry::at))
                 .collect(ImmutableList.toImmutableList());
         return scenario.withDrawnFaults().withFaults(scenario.faults().and(new FaultSchedule(aimed)));
@@ -98,17 +98,5 @@ public final class AimedFaults {
                 .filter(ofType -> !ofType.isEmpty())
                 .toList();
         return inWindow.isEmpty() ? fault.at().toNanos() : rng.pick(rng.pick(inWindow));
-    }
-
-    private static FaultSchedule.Entry moved(FaultSchedule.Entry fault, Duration at) {
-        return new FaultSchedule.Entry(
-                at,
-                fault.lasting(),
-                fault.fault(),
-                fault.mayBeIdle(),
-                fault.text(),
-                fault.when(),
-                fault.isRandom(),
-                fault.waitForSend());
     }
 }

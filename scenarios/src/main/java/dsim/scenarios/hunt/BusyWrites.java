@@ -100,16 +100,6 @@ final class BusyWrites implements StepListener {
 
     private static Group withWholeWrites(Group group) {
         ProgramSettings whole = ((ProgramSettings) group.program().config()).withWholeWrites();
-        return new Group(
-                group.name(),
-                new ConfiguredAlgorithm<>(ProgramAlgorithm.ALGORITHM, whole),
-                group.count(),
-                group.without(),
-                group.identity(),
-                group.start(),
-                group.clock(),
-                group.up(),
-                group.down(),
-                group.reach());
+        return group.with(new ConfiguredAlgorithm<>(ProgramAlgorithm.ALGORITHM, whole));
     }
 }

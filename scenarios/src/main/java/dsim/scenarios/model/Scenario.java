@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -89,6 +90,16 @@ public record Scenario(
                 .<AlgorithmDefinition<?, ?, ?>>map(Group::algorithm)
                 .distinct()
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    /** The nodes of all groups, in the order of the file. Internal: may change in any release. */
+    public Stream<Address> nodes() {
+        return nodes(any -> true);
+    }
+
+    /** The nodes of some groups, in the order of the file. Internal: may change in any release. */
+    public Stream<Address> nodes(Predicate<Group> isWanted) {
+        return groups.stream().filter(isWanted).flatMap(group -> group.addresses().stream());
     }
 
     /** Whether a run starts programs, which have the rights of the user. */
@@ -237,14 +248,7 @@ public record Scenario(
 
     private static FaultSchedule givingWay(FaultSchedule drawn) {
         return new FaultSchedule(drawn.entries().stream()
-                .map(fault -> new FaultSchedule.Entry(
-                        fault.at(),
-                        fault.lasting(),
-                        fault.fault(),
-                        fault.mayBeIdle(),
-                        fault.text(),
-                        fault.when(),
-                        true,
+                .map(fault -> fault.drawn(/* givesWay= */ true, 
                         fault.waitForSend()))
                 .collect(ImmutableList.toImmutableList()));
     }

@@ -8,7 +8,6 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.record.RunPlan;
 import dsim.scenarios.run.record.RunRecord;
-import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.Scope;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.storage.Origin;
@@ -98,7 +97,7 @@ public final class RecordExport {
      * span that time.
      */
     private Tree.Mapping until(Duration end, Tree.Mapping whole) {
-        String time = Quantity.DURATION.text(end.toNanos());
+        String time = ValueTypes.text(end);
         Tree.Mapping shorter = whole.copy();
         if (shorter.value("stop").orElse(null) instanceof Tree.Mapping stop) {
             stop.entries().keySet().retainAll(List.of("max-events"));

@@ -10,7 +10,6 @@ import dsim.scenarios.compile.value.Postponement;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
@@ -110,7 +109,7 @@ public final class FaultPlan {
                 .filter(last -> last.compareTo(begin(fault)) < 0)
                 .map(last ->
                         "no request of the workload follows " + fault.option().flag() + " " + fault.text()
-                                + ". To see how the fault affects requests, let it begin before " + text(last));
+                                + ". To see how the fault affects requests, let it begin before " + ValueTypes.text(last));
     }
 
     /** Says that an end cuts off a fault or a request only because it was postponed. */
@@ -126,9 +125,9 @@ public final class FaultPlan {
                 .toList();
         return later.size() <= meantToBeLater
                 ? Optional.empty()
-                : Optional.of("the run ends at " + text(end)
+                : Optional.of("the run ends at " + ValueTypes.text(end)
                         + ", but its faults or requests wait for the larger group or the slower network until "
-                        + text(Collections.max(later)) + ". Choose a later end");
+                        + ValueTypes.text(Collections.max(later)) + ". Choose a later end");
     }
 
     /** A time for an example: 5 s after the last node has started, or earlier in a short run. */
@@ -136,7 +135,7 @@ public final class FaultPlan {
         Duration started =
                 scenario.groups().stream().flatMap(Group::startTimes).reduce(Duration.ZERO, Comparators::max);
         Duration time = Duration.ofSeconds(started.toSeconds() + 5);
-        return text(scenario.stop()
+        return ValueTypes.text(scenario.stop()
                 .at()
                 .map(end -> Comparators.min(time, end.dividedBy(2)))
                 .orElse(time));
@@ -168,9 +167,5 @@ public final class FaultPlan {
 
     static Duration end(ShortFault fault) {
         return begin(fault).plus(ValueTypes.DURATION.parse(fault.lasting().orElse("0s")));
-    }
-
-    public static String text(Duration time) {
-        return Quantity.DURATION.text(time.toNanos());
     }
 }

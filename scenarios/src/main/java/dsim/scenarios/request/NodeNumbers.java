@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.algorithms.lab.Input;
 import dsim.algorithms.lab.Terms;
+import dsim.reports.table.Cells;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Identity;
 import dsim.scenarios.model.Scenario;
@@ -34,7 +35,7 @@ public final class NodeNumbers {
      */
     public static String name(String word, Tree.Mapping scenario) {
         Map<String, Tree.Mapping> groups = scenario.mappingsIn("nodes");
-        if (!isNumber(word) || groups.isEmpty()) {
+        if (!Cells.isDigits(word) || groups.isEmpty()) {
             return word;
         }
         Tree.Mapping first = groups.values().iterator().next();
@@ -64,7 +65,7 @@ public final class NodeNumbers {
 
     /** The name of the node that has a word as its identifier in a compiled scenario; otherwise the word itself. */
     public static String name(String word, Scenario scenario) {
-        if (!isNumber(word)) {
+        if (!Cells.isDigits(word)) {
             return word;
         }
         Terms terms = Labs.termsOf(scenario);
@@ -93,11 +94,7 @@ public final class NodeNumbers {
      */
     public static String starter(String word, Tree.Mapping scenario) {
         String name = name(word, scenario);
-        return isNumber(name) ? prefix(scenario) + name : name;
-    }
-
-    private static boolean isNumber(String word) {
-        return word.matches("[0-9]+");
+        return Cells.isDigits(name) ? prefix(scenario) + name : name;
     }
 
     private static String prefix(Tree.Mapping scenario) {

@@ -5,6 +5,7 @@ import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.model.Chaos;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class RandomWindow {
                 .flatMap(Scenario::chaos)
                 .map(bound)
                 .filter(now -> !now.equals(time))
-                .map(any -> Edit.ofDsim(path + "=" + FaultPlan.text(time)));
+                .map(any -> Edit.ofDsim(path + "=" + ValueTypes.text(time)));
     }
 
     /** Whether an edit sets or removes a pin. */

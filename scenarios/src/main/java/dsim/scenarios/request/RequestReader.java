@@ -9,6 +9,7 @@ import dsim.scenarios.compile.ShortFault;
 import dsim.scenarios.compile.ShortOption;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.InputFile;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.workspace.Workspace;
@@ -112,10 +113,10 @@ public final class RequestReader {
     private void refuseCrashBeforeStart(Edit.Given given, ShortFault fault, Scenario scenario) {
         Optional<Duration> start = FaultPlan.startAfter(fault, scenario);
         if (fault.option() == ShortOption.CRASH && start.isPresent()) {
-            String time = FaultPlan.text(start.get().plusNanos(1000));
+            String time = ValueTypes.text(start.get().plusNanos(1000));
             ShortFault later = new ShortFault(fault.option(), fault.nodes(), time, fault.lasting());
             throw new UsageException(
-                    given + ": a node can crash only after its start at " + FaultPlan.text(start.get())
+                    given + ": a node can crash only after its start at " + ValueTypes.text(start.get())
                             + ". To let it join late, use --set nodes."
                             + fault.nodes().get(0) + ".start=TIME. To crash it as soon as it has started:",
                     ImmutableList.of(ShortSettings.commandWith(workspace, given, List.of(later.text()))));
@@ -126,7 +127,7 @@ public final class RequestReader {
     public void warnOfCut(Request request, Scenario scenario, Duration end) {
         RunLength.faults(request.edits()).stream()
                 .filter(fault -> FaultPlan.end(fault).compareTo(end) > 0)
-                .forEach(fault -> warn("the run ends at " + FaultPlan.text(end) + ", before "
+                .forEach(fault -> warn("the run ends at " + ValueTypes.text(end) + ", before "
                         + (FaultPlan.begin(fault).compareTo(end) > 0 ? "" : "the end of ")
                         + fault.option().flag() + " " + fault.text()));
         FaultPlan.postponedBeyond(end, request.tree(), scenario).ifPresent(this::warn);

@@ -75,7 +75,7 @@ public final class RunLength {
             return Optional.of(Edit.ofDsim(Splitter.on("..")
                     .trimResults()
                     .splitToStream(stop.text(key).orElse(""))
-                    .map(end -> FaultPlan.text(move.apply(ValueTypes.DURATION.parse(end))))
+                    .map(end -> ValueTypes.text(move.apply(ValueTypes.DURATION.parse(end))))
                     .collect(Collectors.joining("..", "stop." + key + "=", ""))));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
@@ -106,7 +106,7 @@ public final class RunLength {
     }
 
     static Edit endAt(Duration time) {
-        return Edit.ofDsim("stop.at=" + FaultPlan.text(time));
+        return Edit.ofDsim("stop.at=" + ValueTypes.text(time));
     }
 
     static Duration endOfFaults(List<Edit> edits) {

@@ -62,6 +62,6 @@ final class SizeLimit {
             return Optional.empty();
         }
         return Optional.of(
-                Edit.ofDsim("stop.done-between=" + ends.get(0) + ".." + FaultPlan.text(limit.plus(forFaults))));
+                Edit.ofDsim("stop.done-between=" + ends.get(0) + ".." + ValueTypes.text(limit.plus(forFaults))));
     }
 }

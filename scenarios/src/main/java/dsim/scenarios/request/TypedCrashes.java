@@ -91,8 +91,7 @@ final class TypedCrashes {
         if (!isGone || (beginsOtherwise && !replaceLabsCrash())) {
             return usual;
         }
-        return planned.groups().stream()
-                .flatMap(group -> group.addresses().stream())
+        return planned.nodes()
                 .filter(node -> !node.host().equals(coordinator))
                 .filter(node -> crashesBeforeElection(node).findAny().isEmpty())
                 .findFirst()

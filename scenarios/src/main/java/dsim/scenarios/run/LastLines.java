@@ -47,8 +47,7 @@ final class LastLines implements StateSink {
                 lines.size() > NODES_MAX
                         ? "Last lines of " + NODES_MAX + " of " + lines.size() + " nodes"
                         : "Last lines",
-                scenario.groups().stream()
-                        .flatMap(group -> group.addresses().stream())
+                scenario.nodes()
                         .filter(lines::containsKey)
                         .limit(NODES_MAX)
                         .map(node -> new Facts.Fact(

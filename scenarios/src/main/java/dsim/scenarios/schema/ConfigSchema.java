@@ -398,7 +398,8 @@ public final class ConfigSchema<C extends Record> {
         }
     }
 
-    private static Class<?> rawType(Type type) {
+    /** The class of a type, without its type arguments. */
+    public static Class<?> rawType(Type type) {
         return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     }
 

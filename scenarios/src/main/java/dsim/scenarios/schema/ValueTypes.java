@@ -156,6 +156,11 @@ public final class ValueTypes {
         return constant.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** A duration as a scenario writes it, such as {@code 250ms}. */
+    public static String text(Duration duration) {
+        return Quantity.DURATION.text(duration.toNanos());
+    }
+
     /** A fixed set of words with their values. */
     public static <T> Scalar<T> oneOf(ImmutableMap<String, T> words) {
         String choice = "'" + String.join("' or '", words.keySet()) + "'";

@@ -89,7 +89,8 @@ public final class CodeFingerprint {
                 .collect(ImmutableMap.toImmutableMap(CodeFingerprint::home, type -> type, (first, other) -> first));
     }
 
-    private static Path home(Class<?> type) {
+    /** The jar or directory that contains a class. */
+    public static Path home(Class<?> type) {
         try {
             return Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -34,9 +34,7 @@ public final class Jobs {
      * @throws UsageException if it is invalid
      */
     public int count(Scenario scenario) {
-        boolean hasJvms = scenario.groups().stream()
-                .anyMatch(group -> group.program().config() instanceof ProgramSettings program
-                        && program.language() == Language.JAVA);
+        boolean hasJvms = ProgramSettings.anyIn(scenario, program -> program.language() == Language.JAVA);
         return count(scenario.hasPrograms() && !hasJvms ? 2 : 1);
     }
 

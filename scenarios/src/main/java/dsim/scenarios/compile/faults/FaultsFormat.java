@@ -18,7 +18,6 @@ import dsim.scenarios.model.Check;
 import dsim.scenarios.program.CheckKind;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
-import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.RecordType;
 import dsim.scenarios.schema.Scope;
 import dsim.scenarios.schema.ValueType;
@@ -267,8 +266,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
                     .warning(
                             mapping.valuePlace(FOR.name()),
                             (scope.mayGoOn() ? "the run may stop " : "the run stops ")
-                                    + Quantity.DURATION.text(
-                                            scope.end().orElseThrow().minus(at).toNanos())
+                                    + ValueTypes.text(scope.end().orElseThrow().minus(at))
                                     + " after this fault begins");
         }
         Entry entry = new Entry(
@@ -350,7 +348,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
                     "none of these nodes has crashed before "
                             + (entry.when().isPresent()
                                     ? "this restart"
-                                    : Quantity.DURATION.text(entry.at().toNanos())));
+                                    : ValueTypes.text(entry.at())));
         }
     }
 

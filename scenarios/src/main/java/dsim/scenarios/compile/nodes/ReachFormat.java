@@ -117,16 +117,7 @@ final class ReachFormat {
                             && params(other).get("hosts") instanceof Tree.Leaf hosts
                             && hosts.text().equals("local");
         });
-        return new Group(
-                group.name(),
-                group.program(),
-                group.count(),
-                group.without(),
-                group.identity(),
-                group.start(),
-                group.clock(),
-                group.up(),
-                group.down(),
+        return group.with(
                 new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
     }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.document.Numbers;
 import dsim.fault.Target;
+import dsim.reports.table.Cells;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.schema.ListType;
 import dsim.scenarios.schema.Parameter;
@@ -95,14 +96,9 @@ public final class TargetType extends ValueType<Target> {
                 : FlowText.of(written);
     }
 
-    /** Whether a target is a bare number. No count gives a node that name, so no other node may stand in for it. */
-    public static boolean isNumber(String name) {
-        return name.matches("[0-9]+");
-    }
-
     /** Whether a name stands for no node, group or role. */
     public static boolean isUnknown(String name, Scope scope) {
-        return !isNumber(name)
+        return !Cells.isDigits(name)
                 && scope.nodes(name).isEmpty()
                 && !scope.roles().contains(name)
                 && !name.equals(LAST_CRASHED)

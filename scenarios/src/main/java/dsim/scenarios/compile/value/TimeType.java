@@ -1,7 +1,6 @@
 package dsim.scenarios.compile.value;
 
 import com.google.common.collect.ImmutableMap;
-import dsim.scenarios.schema.Quantity;
 import dsim.scenarios.schema.Scope;
 import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
@@ -31,8 +30,7 @@ public final class TimeType extends ValueType<Duration> {
                 ? scope.refuse(
                         tree.place(),
                         what + " after the end of the run at "
-                                + Quantity.DURATION.text(
-                                        scope.end().orElseThrow().toNanos()))
+                                + ValueTypes.text(scope.end().orElseThrow()))
                 : time;
     }
 

@@ -13,7 +13,7 @@ import dsim.scenarios.compile.workload.Argument.Choice;
 import dsim.scenarios.model.PlannedAction;
 import dsim.scenarios.model.PlannedAction.Drawn;
 import dsim.scenarios.schema.ConfigSchema;
-import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.schema.Values;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +81,7 @@ record RequestGenerator<A extends Record>(
 
     private Drawn request(Duration at, Address node, List<Choice> choices) {
         StringBuilder yaml = new StringBuilder(
-                "{at: " + Quantity.DURATION.text(at.toNanos()) + ", do: " + action.name() + ", node: " + node.host());
+                "{at: " + ValueTypes.text(at) + ", do: " + action.name() + ", node: " + node.host());
         byName(choices)
                 .forEach((name, choice) ->
                         yaml.append(choice.yaml().isEmpty() ? "" : ", " + name + ": " + choice.yaml()));

@@ -8,6 +8,7 @@ import dsim.algorithm.ActionDefinition;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.Range;
 import dsim.document.Numbers;
+import dsim.reports.table.Cells;
 import dsim.scenarios.compile.nodes.ProgramFormat;
 import dsim.scenarios.compile.value.Postponement;
 import dsim.scenarios.compile.value.TargetType;
@@ -98,7 +99,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
             }
             preferRunning(mapping, others.get(), at.get().plus(delay), scope);
         } else if (mapping.text(NODE.name())
-                .filter(name -> scope.nodes(name).map(scope::areTargetedAsLast).orElse(!TargetType.isNumber(name)))
+                .filter(name -> scope.nodes(name).map(scope::areTargetedAsLast).orElse(!Cells.isDigits(name)))
                 .isPresent()) {
             mapping.value(ELSE.name())
                     .ifPresent(other -> mapping.put(NODE.name(), mapping.keyPlace(NODE.name()), other));
@@ -124,7 +125,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
     private void preferRunning(Tree.Mapping request, ImmutableList<Address> others, Duration at, Scope scope) {
         Predicate<Address> isRunning = node -> outages.isRunning(node, at);
         boolean isAbsent = request.text(NODE.name())
-                .filter(name -> !TargetType.isNumber(name))
+                .filter(name -> !Cells.isDigits(name))
                 .filter(name ->
                         scope.nodes(name).orElse(ImmutableList.of()).stream().noneMatch(isRunning))
                 .isPresent();

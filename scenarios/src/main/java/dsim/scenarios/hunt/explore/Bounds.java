@@ -53,16 +53,10 @@ public record Bounds(
         Range<Duration> lasting = chaos.map(Chaos::lasting).orElse(LASTING);
         return new Bounds(
                 Sets.immutableEnumSet(kinds.isPresent() ? kinds.get() : kindsOf(scenario)),
-                ImmutableSet.copyOf(chaos.map(Chaos::nodes).orElseGet(() -> allNodes(scenario))),
+                ImmutableSet.copyOf(chaos.map(Chaos::nodes).orElseGet(() -> scenario.nodes().collect(ImmutableList.toImmutableList()))),
                 times,
                 new Range<>(Comparators.min(lasting.low(), length), Comparators.min(lasting.high(), length)),
                 hasEarlyEnds);
-    }
-
-    static ImmutableList<Address> allNodes(Scenario scenario) {
-        return scenario.groups().stream()
-                .flatMap(group -> group.addresses().stream())
-                .collect(ImmutableList.toImmutableList());
     }
 
     private static Set<Kind> kindsOf(Scenario scenario) {

@@ -45,7 +45,7 @@ public final class Exploration {
                 links.pin(file).with("chaos", "").with("sweep", "").with("measure", "");
         this.draft = countsFromCalm() ? pinned.withDeadlinesFromCalm() : pinned;
         this.base = draft.compile().orElseThrow();
-        Bounds.allNodes(base).forEach(node -> indexes.put(node, indexes.size()));
+        base.nodes().forEach(node -> indexes.put(node, indexes.size()));
     }
 
     /**

@@ -19,6 +19,7 @@ import dsim.scenarios.hunt.explore.Deviation.Kind;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.seeds.SeedList;
 import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -136,7 +137,7 @@ public final class ExplorationReport {
                         SeedList.range(result.seeds().get(0), result.seeds().size())),
                 Facts.fact(
                         "window",
-                        text(bounds.window().low()) + " to " + (end.equals(Bounds.ENDLESS) ? "the end" : text(end))),
+                        ValueTypes.text(bounds.window().low()) + " to " + (end.equals(Bounds.ENDLESS) ? "the end" : ValueTypes.text(end))),
                 Facts.fact(
                         "nodes",
                         hasAllNodes() ? "all" : joined(bounds.nodes().stream().map(Address::host))),
@@ -152,9 +153,9 @@ public final class ExplorationReport {
     }
 
     private String meaning(Kind kind) {
-        String longest = text(bounds.lasting().high()) + ", within the window";
+        String longest = ValueTypes.text(bounds.lasting().high()) + ", within the window";
         String durations =
-                bounds.lasting().isOne() ? longest : text(bounds.lasting().low()) + " or " + longest;
+                bounds.lasting().isOne() ? longest : ValueTypes.text(bounds.lasting().low()) + " or " + longest;
         return switch (kind) {
             case LATE -> "a message has the longest latency instead of the shortest";
             case SLOW -> "a message is delayed by " + longest;
@@ -224,15 +225,11 @@ public final class ExplorationReport {
     }
 
     private boolean hasAllNodes() {
-        return bounds.nodes().containsAll(Bounds.allNodes(scenario));
+        return scenario.nodes().allMatch(bounds.nodes()::contains);
     }
 
     private static String latency(Range<Long> nanos) {
         return Quantity.DURATION.text(nanos.low()) + (nanos.isOne() ? "" : ".." + Quantity.DURATION.text(nanos.high()));
-    }
-
-    private static String text(Duration duration) {
-        return Quantity.DURATION.text(duration.toNanos());
     }
 
     private static String joined(Stream<String> words) {

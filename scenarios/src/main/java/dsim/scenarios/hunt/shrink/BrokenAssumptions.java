@@ -21,7 +21,7 @@ import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.trail.Causes;
 import dsim.scenarios.run.trail.Disturbance;
 import dsim.scenarios.run.trail.Disturbance.Noise;
-import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -200,7 +200,7 @@ public final class BrokenAssumptions {
             return tolerance
                     .timeout()
                     .filter(timeout -> longestWait(fault.entry()).compareTo(timeout) >= 0)
-                    .map(timeout -> "answers arrive within " + text(timeout));
+                    .map(timeout -> "answers arrive within " + ValueTypes.text(timeout));
         } else if (Collections.disjoint(fault.line().nodes(), nodes)) {
             return Optional.empty();
         } else if (downAt(fault.from()) > tolerance.downAtOnce()) {
@@ -211,7 +211,7 @@ public final class BrokenAssumptions {
         }
         return Optional.of(tolerance.repair())
                 .filter(repair -> fault.to() - fault.from() < repair.toNanos())
-                .map(repair -> "a crashed node stays down for " + text(repair));
+                .map(repair -> "a crashed node stays down for " + ValueTypes.text(repair));
     }
 
     /** The time that a fault may add to a request and its answer. */
@@ -234,9 +234,5 @@ public final class BrokenAssumptions {
                 .filter(nodes::contains)
                 .distinct()
                 .count();
-    }
-
-    private static String text(Duration duration) {
-        return Quantity.DURATION.text(duration.toNanos());
     }
 }

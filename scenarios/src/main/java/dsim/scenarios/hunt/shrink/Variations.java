@@ -159,9 +159,7 @@ public final class Variations {
     /** The lines at which threads of a group were stopped before the failure. */
     private static ImmutableList<String> switchLines(ScenarioShrinker.Failing failing, String group) {
         Scenario scenario = failing.result().scenario();
-        List<Address> nodes = scenario.groups().stream()
-                .filter(each -> each.name().equals(group))
-                .flatMap(each -> each.addresses().stream())
+        List<Address> nodes = scenario.nodes(each -> each.name().equals(group))
                 .toList();
         Set<String> lines = new LinkedHashSet<>();
         ScenarioRun.evaluate(scenario, event -> {
@@ -176,9 +174,7 @@ public final class Variations {
 
     /** Whether a failing scenario splits or merges the writes of any group. */
     public static boolean changesWrites(ScenarioShrinker.Failing failing) {
-        return failing.result().scenario().groups().stream()
-                .anyMatch(group -> group.program().config() instanceof ProgramSettings program
-                        && program.varies(Variation.WRITES));
+        return ProgramSettings.anyIn(failing.result().scenario(), program -> program.varies(Variation.WRITES));
     }
 
     /** The arguments of {@code --set} with which the writes of all groups arrive whole. */

@@ -146,12 +146,10 @@ public record LivePlan(
      */
     public boolean runsServer(Scenario scenario) {
         boolean hasSeveralAlgorithms = scenario.algorithms().size() > 1;
-        Stream<String> servers = scenario.groups().stream()
-                .filter(group -> group.algorithm().isServer()
+        Stream<String> servers = scenario.nodes(group -> group.algorithm().isServer()
                         || (hasSeveralAlgorithms && group.algorithm().isListening())
                         || group.algorithm().liveModes().stream()
                                 .anyMatch(mode -> mode.command() == LiveModeDefinition.Command.SERVE))
-                .flatMap(group -> group.addresses().stream())
                 .map(Address::host);
         return Stream.concat(servers, parameterValues()).anyMatch(this::runs);
     }

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dsim.algorithm.CheckDefinition.Trait;
 import dsim.check.Judged;
 import dsim.check.Verdict;
-import dsim.network.Bandwidth;
 import dsim.network.Link;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Group;
@@ -26,23 +25,9 @@ public final class RealTcp {
                         Link.lan(), ImmutableList.of(), written.network().bytes())
                 : written.network();
         ImmutableList<Group> groups = written.groups().stream()
-                .map(group -> LivePlan.usesTcp(group) ? unlimited(group) : group)
+                .map(group -> LivePlan.usesTcp(group) ? group.unlimited() : group)
                 .collect(ImmutableList.toImmutableList());
         return written.withTopology(network, groups);
-    }
-
-    private static Group unlimited(Group group) {
-        return new Group(
-                group.name(),
-                group.program(),
-                group.count(),
-                group.without(),
-                group.identity(),
-                group.start(),
-                group.clock(),
-                Bandwidth.unlimited(),
-                Bandwidth.unlimited(),
-                group.reach());
     }
 
     /**

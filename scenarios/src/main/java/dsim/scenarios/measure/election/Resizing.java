@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Identity;
-import dsim.scenarios.request.FaultPlan;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.RunLength;
 import dsim.scenarios.schema.Scope;
@@ -61,7 +60,7 @@ final class Resizing {
         if (!delay.isZero()) {
             moveTimes(request.tree());
         }
-        return request.with(edits).withEnd(request.end().map(end -> FaultPlan.text(end.plus(delay))));
+        return request.with(edits).withEnd(request.end().map(end -> ValueTypes.text(end.plus(delay))));
     }
 
     private void moveStarts(Group each) {
@@ -130,6 +129,6 @@ final class Resizing {
     }
 
     private void set(String path, Duration time) {
-        edits.add(Edit.set(path + "=" + FaultPlan.text(time)));
+        edits.add(Edit.set(path + "=" + ValueTypes.text(time)));
     }
 }

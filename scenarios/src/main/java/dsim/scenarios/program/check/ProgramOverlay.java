@@ -56,9 +56,7 @@ public final class ProgramOverlay extends OverlayGraph implements StateSink {
 
     /** Whether a group of the scenario has a rule for links. */
     public static boolean isIn(Scenario scenario) {
-        return scenario.groups().stream()
-                .anyMatch(group -> group.program().config() instanceof ProgramSettings settings
-                        && settings.has(WatchRule.Key.LINK));
+        return ProgramSettings.anyIn(scenario, settings -> settings.has(WatchRule.Key.LINK));
     }
 
     /** Adds the answer and the pictures to the report of a run. */

@@ -42,21 +42,17 @@ public record ParamOption(
         for (int i = 0; i < parameters.size(); i++) {
             RecordComponent component = components.get(i);
             Type type = component.getGenericType();
-            boolean isOptional = rawType(type) == OptionalInt.class;
+            boolean isOptional = ConfigSchema.rawType(type) == OptionalInt.class;
             boolean isList = false;
-            while (rawType(type) == Optional.class || rawType(type) == ImmutableList.class) {
-                isOptional |= rawType(type) == Optional.class;
-                isList |= rawType(type) == ImmutableList.class;
+            while (ConfigSchema.rawType(type) == Optional.class || ConfigSchema.rawType(type) == ImmutableList.class) {
+                isOptional |= ConfigSchema.rawType(type) == Optional.class;
+                isList |= ConfigSchema.rawType(type) == ImmutableList.class;
                 type = ((ParameterizedType) type).getActualTypeArguments()[0];
             }
             options.add(new ParamOption(
-                    parameters.get(i), component.getAnnotation(Param.class), rawType(type), isList, isOptional));
+                    parameters.get(i), component.getAnnotation(Param.class), ConfigSchema.rawType(type), isList, isOptional));
         }
         return options.build();
-    }
-
-    private static Class<?> rawType(Type type) {
-        return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     }
 
     private static Stream<RecordComponent> components(Class<?> record) {

@@ -8,7 +8,6 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dsim.algorithms.lab.Input.Places;
 import dsim.scenarios.compile.Edit;
-import dsim.scenarios.request.FaultPlan;
 import dsim.scenarios.request.Setting;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.FlowText;
@@ -83,7 +82,7 @@ final class RequestLists {
                 NodeLists.put(
                         request,
                         "at",
-                        FaultPlan.text(ValueTypes.DURATION.parse(at.get()).plusMillis(i * gapMillis)));
+                        ValueTypes.text(ValueTypes.DURATION.parse(at.get()).plusMillis(i * gapMillis)));
                 workload.add(FlowText.of(request));
             }
         });

@@ -7,12 +7,12 @@ import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Edit.Given;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.request.CoordinatorCrash;
-import dsim.scenarios.request.FaultPlan;
 import dsim.scenarios.request.Grid;
 import dsim.scenarios.request.RecordSource;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.RunSource;
 import dsim.scenarios.request.Setting;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.UsageException;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class SavedRunChange {
         return new SavedOptions(request, start.tree(), List.of())
                 .oneCommandWith(List.of())
                 .flatMap(all -> reader.grid(
-                                withSet(start, all).withEnd(record.cut().map(FaultPlan::text)), all, option -> false)
+                                withSet(start, all).withEnd(record.cut().map(ValueTypes::text)), all, option -> false)
                         .request()
                         .read()
                         .definition())

@@ -8,7 +8,7 @@ import dsim.algorithm.Range;
 import dsim.codec.Transport;
 import dsim.scenarios.model.ConfiguredAlgorithm;
 import dsim.scenarios.model.Group;
-import dsim.scenarios.request.FaultPlan;
+import dsim.scenarios.schema.ValueTypes;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.format.DateTimeParseException;
@@ -145,7 +145,7 @@ final class TimesOfDay {
     }
 
     private static String text(Range<Duration> offset) {
-        return FaultPlan.text(offset.low())
-                + (offset.low().equals(offset.high()) ? "" : ".." + FaultPlan.text(offset.high()));
+        return ValueTypes.text(offset.low())
+                + (offset.low().equals(offset.high()) ? "" : ".." + ValueTypes.text(offset.high()));
     }
 }

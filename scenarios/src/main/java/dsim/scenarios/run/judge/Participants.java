@@ -43,14 +43,11 @@ final class Participants implements TraceSink {
     private final SetMultimap<String, String> receivers = LinkedHashMultimap.create();
 
     Participants(Scenario scenario, Check<?> check) {
-        List<Address> all = scenario.groups().stream()
-                .flatMap(group -> group.addresses().stream())
+        List<Address> all = scenario.nodes()
                 .toList();
         List<Address> named = CheckKind.of(check).nodes();
         if (named.isEmpty()) {
-            named = scenario.groups().stream()
-                    .filter(group -> isJudged(group, check))
-                    .flatMap(group -> group.addresses().stream())
+            named = scenario.nodes(group -> isJudged(group, check))
                     .toList();
         }
         this.judged = ImmutableSet.copyOf(Lists.transform(named.isEmpty() ? all : named, Address::host));

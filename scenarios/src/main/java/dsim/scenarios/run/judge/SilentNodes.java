@@ -64,9 +64,7 @@ final class SilentNodes implements StateSink {
 
     /** Names the silent nodes. If all are silent, the check is vacuous and says so itself. */
     Optional<String> warning(Scenario scenario) {
-        List<Address> silent = scenario.groups().stream()
-                .filter(this::shouldReport)
-                .flatMap(group -> group.addresses().stream())
+        List<Address> silent = scenario.nodes(this::shouldReport)
                 .filter(node -> running.contains(node) && !heard.contains(node))
                 .toList();
         if (silent.isEmpty() || heard.isEmpty()) {

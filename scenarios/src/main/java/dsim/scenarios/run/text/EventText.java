@@ -7,7 +7,7 @@ import dsim.document.Numbers;
 import dsim.fault.FaultKind;
 import dsim.reports.print.JsonPrinter;
 import dsim.scenarios.program.ProgramObservation;
-import dsim.scenarios.schema.Quantity;
+import dsim.scenarios.schema.ValueTypes;
 import dsim.trace.MessageIdentity;
 import dsim.trace.MessageTypes;
 import dsim.trace.Payload;
@@ -153,7 +153,7 @@ public final class EventText {
 
     private static String duration(String text) {
         try {
-            return Quantity.DURATION.text(Duration.parse(text).toNanos());
+            return ValueTypes.text(Duration.parse(text));
         } catch (DateTimeParseException | ArithmeticException e) {
             return text; // it only looks like one
         }

@@ -33,10 +33,8 @@ public final class AllowedExceptions implements StateSink {
     private Optional<String> firstOther = Optional.empty();
 
     public AllowedExceptions(Scenario scenario) {
-        allowed = scenario.groups().stream()
-                .filter(group -> group.program().config() instanceof ProgramSettings settings
+        allowed = scenario.nodes(group -> group.program().config() instanceof ProgramSettings settings
                         && settings.exceptions() != ProgramSettings.Exceptions.FAIL)
-                .flatMap(group -> group.addresses().stream())
                 .collect(ImmutableSet.toImmutableSet());
     }
 

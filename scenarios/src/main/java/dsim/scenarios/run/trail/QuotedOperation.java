@@ -2,6 +2,7 @@ package dsim.scenarios.run.trail;
 
 import dsim.check.Operation;
 import dsim.check.Verdict;
+import dsim.scenarios.run.text.RunText;
 import dsim.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
@@ -101,11 +102,11 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
     /** Describes the operation after the name of its node, such as {@code writes k = 7 (acknowledged at 1.020 s)}. */
     String words() {
         if (isRead() && hasSucceeded()) {
-            return action() + " (asked at " + StepText.time(begin.timeNanos()) + ")";
+            return action() + " (asked at " + RunText.time(begin.timeNanos()) + ")";
         }
         String outcome = isRefused() ? "refused" : "acknowledged";
         return action() + " ("
-                + end.map(event -> outcome + " at " + StepText.time(event.timeNanos()))
+                + end.map(event -> outcome + " at " + RunText.time(event.timeNanos()))
                         .orElse("no answer before the failure")
                 + ")";
     }

@@ -12,6 +12,7 @@ import dsim.fault.FaultReport;
 import dsim.network.DropReason;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.WatchRule;
+import dsim.scenarios.run.text.RunText;
 import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
@@ -94,10 +95,6 @@ final class StepText {
         return passedOver.contains(step) && predicate(step).isEmpty() && !isObjectedTo;
     }
 
-    static String time(long nanos) {
-        return Numbers.grouped(Numbers.inSeconds(nanos), 3) + " s";
-    }
-
     /**
      * Whether a step can join a row: a crash that is like the others, or an equal message at that time, from or to the
      * same node.
@@ -110,7 +107,7 @@ final class StepText {
         return first.isMessage()
                 && next.isMessage()
                 && first.phase == next.phase
-                && time(first.atNanos()).equals(time(next.atNanos()))
+                && RunText.time(first.atNanos()).equals(RunText.time(next.atNanos()))
                 && texts.of(first).equals(texts.of(next))
                 && fate(first).equals(fate(next))
                 && (row.stream()
@@ -142,7 +139,7 @@ final class StepText {
 
     private static String crash(Step crash, boolean isSingular) {
         String restart = crash.end
-                .map(start -> (isSingular ? ", and restarts at " : ", and restart at ") + time(start.timeNanos()))
+                .map(start -> (isSingular ? ", and restarts at " : ", and restart at ") + RunText.time(start.timeNanos()))
                 .orElse("");
         if (crash.subject() == FaultKind.POWER_LOSS) {
             return (isSingular ? " loses power" : " lose power") + restart;
@@ -220,7 +217,7 @@ final class StepText {
 
     private String sentence(Step step) {
         String node = step.node().host();
-        Optional<String> end = step.end.map(event -> time(event.timeNanos()));
+        Optional<String> end = step.end.map(event -> RunText.time(event.timeNanos()));
         return switch (step.event.kind()) {
             case FAULT -> fault(step);
             case PAUSE -> node + " pauses" + end.map(at -> " until " + at).orElse("");
@@ -254,7 +251,7 @@ final class StepText {
                 case UNANSWERED -> node + " tries to connect to " + peer + ", and gets no answer";
                 case ABANDONED ->
                     node + " gives up connecting to " + peer
-                            + (step.origin == step ? "" : " (no answer since " + time(step.origin.atNanos()) + ")");
+                            + (step.origin == step ? "" : " (no answer since " + RunText.time(step.origin.atNanos()) + ")");
                 case PEER_GONE -> node + "'s connection to " + peer + " ends (closed)";
             };
         }
@@ -287,7 +284,7 @@ final class StepText {
         } else if (subject instanceof FailedRun.Promotion promotion) {
             return Optional.of("becomes " + promotion.role());
         } else if (subject instanceof OmissionRules.Silence silence) {
-            return Optional.of("has sent nothing since " + time(silence.sinceNanos()));
+            return Optional.of("has sent nothing since " + RunText.time(silence.sinceNanos()));
         } else if (subject instanceof Verdict) {
             return Optional.of("throws the exception");
         }

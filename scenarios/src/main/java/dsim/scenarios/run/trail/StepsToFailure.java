@@ -54,9 +54,7 @@ final class StepsToFailure {
     StepsToFailure(List<Step> recorded, FailedRun run) {
         long failureNanos = run.failure().atNanos();
         // The timers of programs have no names, so they tell nothing.
-        programs = run.scenario().groups().stream()
-                .filter(Group::runsPrograms)
-                .flatMap(group -> group.addresses().stream())
+        programs = run.scenario().nodes(Group::runsPrograms)
                 .collect(ImmutableSet.toImmutableSet());
         all = joined(recorded.stream()
                 .filter(step -> step.atNanos() <= failureNanos)

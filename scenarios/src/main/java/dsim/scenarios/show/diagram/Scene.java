@@ -63,8 +63,7 @@ final class Scene {
         this.onsetNanos = recorded.onset.of(result);
         this.names = names;
         Terms terms = Labs.termsOf(result.scenario());
-        result.scenario().groups().stream()
-                .flatMap(group -> group.addresses().stream())
+        result.scenario().nodes()
                 .limit(NODES_MAX)
                 .forEach(node -> shownNames.put(node.host(), terms.nameOf(node)));
         this.hasPrograms = result.scenario().hasPrograms();
