@@ -3,13 +3,9 @@ package dsim.scenarios.schema;
 import com.google.common.collect.ImmutableMap;
 
 /** The values of parameters by name. Equal if names and values are equal. */
-public final class Values {
+public record Values(ImmutableMap<String, Object> byName) {
 
-    private final ImmutableMap<String, Object> byName;
 
-    public Values(ImmutableMap<String, Object> byName) {
-        this.byName = byName;
-    }
 
     boolean contains(Parameter<?> field) {
         return byName.containsKey(field.name());
@@ -35,16 +31,6 @@ public final class Values {
                 .putAll(byName)
                 .put(field.name(), value)
                 .buildKeepingLast());
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Values that && byName.equals(that.byName);
-    }
-
-    @Override
-    public int hashCode() {
-        return byName.hashCode();
     }
 
     @Override

@@ -16,27 +16,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the value of an input that sets a field of requests. In an exercise, the value may be a list of keys. */
-final class RequestLists {
+/**
+ * Reads the value of an input that sets a field of requests. In an exercise, the value may be a list of keys.
+ *
+ * @param isExercise whether the nodes have the identifiers of an exercise
+ */
+record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise) {
     private static final int VALUES_MAX = 100;
 
     /** The requests of a list follow within this time, so that they come before the end of the lab. */
     private static final long SPREAD_MILLIS = 10_000;
 
-    private final Places.Requests places;
-    private final Edit.Given given;
-    private final boolean isExercise;
 
-    /**
-     * Reads one use.
-     *
-     * @param isExercise whether the nodes have the identifiers of an exercise
-     */
-    RequestLists(Places.Requests places, Edit.Given given, boolean isExercise) {
-        this.places = places;
-        this.given = given;
-        this.isExercise = isExercise;
-    }
+    
 
     private List<String> values() {
         if (!isExercise || !places.mayList() || !given.value().contains(",")) {

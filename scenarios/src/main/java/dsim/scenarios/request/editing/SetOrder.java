@@ -16,17 +16,14 @@ import java.util.function.UnaryOperator;
  * Combines the values of {@code --set} with the lists {@code --ids}, {@code --clock} and {@code --key}. A value applies
  * before the lists, so that their nodes inherit it. If the lists leave no trace of the value, it applies after them. So
  * does a value for a node that only a list creates.
+ *
+ * @param request the request with the values of {@code --set}
+ * @param lists adds the edits of the lists to a request
  */
-final class SetOrder {
+record SetOrder(Request request, UnaryOperator<Request> lists) {
 
-    private final Request request;
-    private final UnaryOperator<Request> lists;
 
-    /** The request has the values of {@code --set}, and {@code lists} adds the edits of the lists to a request. */
-    SetOrder(Request request, UnaryOperator<Request> lists) {
-        this.request = request;
-        this.lists = lists;
-    }
+    
 
     /** The request with the edits of the lists. */
     Request combined() {

@@ -16,13 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /** The results of the checks in the report of a run. */
-final class ReportChecks {
+record ReportChecks(RunResult result) {
 
-    private final RunResult result;
 
-    ReportChecks(RunResult result) {
-        this.result = result;
-    }
 
     Table table() {
         Table.Builder table = Table.titled(

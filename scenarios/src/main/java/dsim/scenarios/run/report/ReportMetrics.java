@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The metrics in the report of a run. */
-final class ReportMetrics {
+record ReportMetrics(RunResult result, World world) {
 
     /** Metrics that are summarized in one sentence. */
     private static final ImmutableSet<String> IN_SENTENCE = ImmutableSet.of(
@@ -41,13 +41,7 @@ final class ReportMetrics {
             "timers.fired",
             "tcp.retransmissions");
 
-    private final RunResult result;
-    private final World world;
 
-    ReportMetrics(RunResult result, World world) {
-        this.result = result;
-        this.world = world;
-    }
 
     Facts facts() {
         ImmutableList.Builder<Fact> metrics = ImmutableList.builder();

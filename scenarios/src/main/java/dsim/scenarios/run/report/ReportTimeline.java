@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** The tables of the faults and the role changes in the report of a run. */
-final class ReportTimeline {
+record ReportTimeline(RunResult result) {
 
     private static final int HOLDERS_MAX = 4;
 
@@ -37,11 +37,7 @@ final class ReportTimeline {
         }
     }
 
-    private final RunResult result;
 
-    ReportTimeline(RunResult result) {
-        this.result = result;
-    }
 
     /** Faults and role changes in order of time. A hidden table has no title, and appears only in JSON. */
     Table table(boolean isHidden) {

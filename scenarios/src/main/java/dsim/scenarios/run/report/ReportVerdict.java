@@ -12,16 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** The verdict in the report of a run, and the summary beside it. */
-final class ReportVerdict {
+record ReportVerdict(RunResult result, Optional<String> unreachable) {
 
-    private final Optional<String> unreachable;
-    private final RunResult result;
 
-    ReportVerdict(RunResult result, Optional<String> unreachable) {
-
-        this.unreachable = unreachable;
-        this.result = result;
-    }
 
     Status status() {
         if (unreachable.isPresent()) {

@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The charts of a run: roles and faults over time, messages over time, delays, and metrics that are curves. */
-final class RunCharts {
+record RunCharts(RunResult result, RunTimeline observed) {
 
     private static final int LANES_MAX = 24;
     private static final int TYPES_MAX = 4;
@@ -44,13 +44,7 @@ final class RunCharts {
 
     private static final String FLOW = "Messages over time";
 
-    private final RunResult result;
-    private final RunTimeline observed;
 
-    RunCharts(RunResult result, RunTimeline observed) {
-        this.result = result;
-        this.observed = observed;
-    }
 
     ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
