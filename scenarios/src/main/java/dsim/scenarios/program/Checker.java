@@ -64,10 +64,6 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
             Optional<Long> atNanos,
             ImmutableList<String> nodes,
             ImmutableList<Duty> duties) {
-
-        public Result(Status status, String reason) {
-            this(status, reason, Optional.empty(), ImmutableList.of(), ImmutableList.of());
-        }
     }
 
     /** The check as the expectations of a scenario hold it. */

@@ -78,10 +78,6 @@ public final class Labs {
         return ALL.stream().flatMap(lab -> lab.input(option).stream());
     }
 
-    public static ImmutableList<String> scenarios() {
-        return ALL.stream().map(Lab::scenario).collect(ImmutableList.toImmutableList());
-    }
-
     /** The scenarios of the labs that a word may mean, followed by the exercises that the word may mean. */
     public static ImmutableList<String> scenariosAbout(String word) {
         List<Lab> labs = ALL.stream()

@@ -1,6 +1,7 @@
 package dsim.scenarios.catalogue;
 
 import com.google.common.io.Resources;
+import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
@@ -27,7 +28,7 @@ class LongerLabsTest {
     /** Use {@code -Dseed} and {@code -Dcases} for other and more options. */
     static Stream<String> labs() {
         Random random = new Random(Long.getLong("seed", 8191));
-        return Labs.scenarios().stream()
+        return Labs.ALL.stream().map(Lab::scenario)
                 .flatMap(lab -> Stream.generate(() -> lab + options(random)).limit(Integer.getInteger("cases", 1)));
     }
 

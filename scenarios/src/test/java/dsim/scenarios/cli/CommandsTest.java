@@ -3,6 +3,7 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dsim.algorithms.lab.Lab;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.registry.AlgorithmRegistry;
@@ -68,7 +69,7 @@ class CommandsTest {
                 .toList();
         assertTrue(names.contains("bully-leader-crash"), said.out());
         assertEquals(
-                Stream.concat(Labs.scenarios().stream(), AlgorithmRegistry.ofClassPath().scenarios().names().stream())
+                Stream.concat(Labs.ALL.stream().map(Lab::scenario), AlgorithmRegistry.ofClassPath().scenarios().names().stream())
                         .distinct()
                         .toList(),
                 names);

@@ -3,6 +3,8 @@ package dsim.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
+import dsim.algorithms.lab.Lab;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.testkit.Shell;
 import java.nio.file.Path;
@@ -25,7 +27,7 @@ class FindingTheLabsTest {
         List<String> scenarios = shell.console().algorithms().scenarios().names();
 
         assertEquals(
-                Labs.scenarios(),
+                Lists.transform(Labs.ALL, Lab::scenario),
                 Stream.of(shell.run("list", form).out().split("\\s+"))
                         .filter(scenarios::contains)
                         .limit(Labs.ALL.size())

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -239,7 +240,7 @@ class GradeIT {
                         pipe.environment(),
                         pipe.call(),
                         pipe.algorithms(),
-                        pipe.inputs()),
+                        pipe.inputs(), out, Optional.empty()),
                 "grade s.yaml ann --seeds 1..10000".split(" ", -1)))) {
             assertThat(grade.prints("0 of 1 students").printed()).doesNotContain("1 of 1 students");
         }

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -107,7 +108,7 @@ class LiveTorrentIT {
                         ImmutableMap.of(),
                         Invocation.byName(),
                         AlgorithmRegistry.ofClassPath(),
-                        new Inputs()),
+                        new Inputs(), out, Optional.empty()),
                 args));
         BufferedReader lines = new BufferedReader(reader);
         String line = lines.readLine();

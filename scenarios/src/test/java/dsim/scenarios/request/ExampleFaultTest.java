@@ -3,6 +3,8 @@ package dsim.scenarios.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dsim.algorithms.lab.Lab;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExampleFaultTest {
 
     static ImmutableList<String> labs() {
-        return Labs.scenarios();
+        return ImmutableList.copyOf(Lists.transform(Labs.ALL, Lab::scenario));
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Calls commands in this process, in a directory of their own, with a constant clock. So however long a command takes, it prints no line of progress. */
@@ -144,6 +145,6 @@ public final class Shell {
                 environment,
                 Invocation.byName(),
                 algorithms.get(),
-                new Inputs());
+                new Inputs(), out, Optional.empty());
     }
 }

@@ -144,7 +144,7 @@ class BrowserIT {
                 "report",
                 HtmlPrinter.print(
                                 DrawnRun.of(scenario.orThrow()).report().document(),
-                                playground.program(ImmutableMap.of(REPORT, draft.text())))
+                                playground.program(ImmutableMap.of(REPORT, draft.text()), ImmutableMap.of()))
                         .getBytes(StandardCharsets.UTF_8));
         ANSWERS.put(DIRECTORY, PAGE.getBytes(StandardCharsets.UTF_8));
     }

@@ -39,7 +39,7 @@ public final class PlaygroundOption {
         ScenarioDraft draft =
                 changes.withoutOutdatedProse(scenario.draft().orElseThrow().with("scenario", ""));
         return page(console, scenario)
-                .program(ImmutableMap.of(scenario.orThrow().name(), draft.text()));
+                .program(ImmutableMap.of(scenario.orThrow().name(), draft.text()), ImmutableMap.of());
     }
 
     /**

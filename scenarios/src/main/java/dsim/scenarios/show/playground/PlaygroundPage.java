@@ -144,18 +144,10 @@ public final class PlaygroundPage {
     }
 
     /**
-     * The program.
+     * The program of a page.
      *
      * @param scenarios the texts of the scenarios by name; the report belongs to the first scenario
-     */
-    public PageProgram program(ImmutableMap<String, String> scenarios) {
-        return program(scenarios, ImmutableMap.of());
-    }
-
-    /**
-     * The program of a page with shipped scenarios, which {@code dsim run} knows by their names.
-     *
-     * @param menu for each heading, the labels of its scenarios by their names
+     * @param menu for each heading, the labels of its shipped scenarios, by the names that {@code dsim run} knows
      */
     public PageProgram program(ImmutableMap<String, String> scenarios, Map<String, Map<String, String>> menu) {
         StringBuilder element = new StringBuilder("<div class=\"live\" data-first=\"")

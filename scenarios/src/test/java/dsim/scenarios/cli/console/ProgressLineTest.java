@@ -46,7 +46,7 @@ class ProgressLineTest {
                 pipe.environment(),
                 pipe.call(),
                 pipe.algorithms(),
-                pipe.inputs());
+                pipe.inputs(), screen, Optional.empty());
     }
 
     private String lineAt(long time) throws InterruptedException {
