@@ -132,14 +132,7 @@ final class Call {
     }
 
     String key() {
-        if (operation instanceof Operation.Read read) {
-            return read.key();
-        } else if (operation instanceof Operation.Write write) {
-            return write.key();
-        } else if (operation instanceof Operation.CompareAndSet cas) {
-            return cas.key();
-        }
-        return ((Operation.Remove) operation).key();
+        return Operation.keyOf(operation);
     }
 
     /** The value that this call tries to store. */

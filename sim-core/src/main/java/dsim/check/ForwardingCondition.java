@@ -1,7 +1,6 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import java.time.Duration;
@@ -9,7 +8,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Forwards all calls to another condition. A subclass overrides what it adds. */
-abstract class ForwardingCondition extends NoticeForwarder implements Condition {
+abstract class ForwardingCondition extends ForwardingSink implements Condition {
 
     private final Condition condition;
     private final UnaryOperator<Condition> wrap;
@@ -23,21 +22,6 @@ abstract class ForwardingCondition extends NoticeForwarder implements Condition 
         super(condition);
         this.condition = condition;
         this.wrap = wrap;
-    }
-
-    @Override
-    public void on(TraceEvent event) {
-        condition.on(event);
-    }
-
-    @Override
-    public void onEndOfRun(long endNanos) {
-        condition.onEndOfRun(endNanos);
-    }
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return condition.kinds();
     }
 
     @Override

@@ -1,12 +1,11 @@
 package dsim.check;
 
-import com.google.common.collect.ImmutableSet;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a condition holds after every event, or that it holds at least once. */
-public final class Invariant extends NoticeForwarder implements Expectation {
+public final class Invariant extends ForwardingSink implements Expectation {
 
     private final String name;
     private final Condition condition;
@@ -68,11 +67,6 @@ public final class Invariant extends NoticeForwarder implements Expectation {
         if (hasHeld && !condition.holds()) {
             decided = verdict(false, endNanos, condition.explanation(), condition.cause());
         }
-    }
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return condition.kinds();
     }
 
     @Override

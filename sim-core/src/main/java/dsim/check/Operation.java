@@ -12,6 +12,21 @@ public sealed interface Operation extends Observation {
     /** Identifies the operation among the operations of its node. */
     long id();
 
+    /**
+     * The key of an observation that begins an operation. It is empty for a register, and for any other observation.
+     * Internal: may change in any release.
+     */
+    static String keyOf(Object begin) {
+        if (begin instanceof Read read) {
+            return read.key();
+        } else if (begin instanceof Write write) {
+            return write.key();
+        } else if (begin instanceof CompareAndSet cas) {
+            return cas.key();
+        }
+        return begin instanceof Remove remove ? remove.key() : "";
+    }
+
     /** A read begins. */
     record Read(long id, String key) implements Operation {}
 

@@ -9,9 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The result of {@link Condition#of} and {@link Condition#reading}. */
-final class StateCondition<S extends TraceSink> extends NoticeForwarder implements Condition {
-
-    private final TraceSink receiver;
+final class StateCondition<S extends TraceSink> extends ForwardingSink implements Condition {
     private final S state;
     private final Predicate<S> holds;
     private final Function<S, String> explanation;
@@ -24,21 +22,10 @@ final class StateCondition<S extends TraceSink> extends NoticeForwarder implemen
             Function<S, String> explanation,
             Function<S, Optional<Address>> node) {
         super(receiver);
-        this.receiver = receiver;
         this.state = state;
         this.holds = holds;
         this.explanation = explanation;
         this.node = node;
-    }
-
-    @Override
-    public void on(TraceEvent event) {
-        receiver.on(event);
-    }
-
-    @Override
-    public void onEndOfRun(long endNanos) {
-        receiver.onEndOfRun(endNanos);
     }
 
     @Override

@@ -1,13 +1,11 @@
 package dsim.scenarios.program.check;
 
 import com.google.common.collect.HashMultimap;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.check.Condition;
-import dsim.check.Judged;
 import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
@@ -22,7 +20,7 @@ import java.util.Set;
  * switch between the two delays only the line. So after a holder has sent a message and is interrupted, other events
  * wait briefly for its release.
  */
-final class LateReleases implements Condition {
+final class LateReleases implements DelegatingCondition {
 
     /** Longer than the stalls of a thread can be in a row. */
     private static final long WAIT_NANOS = 150_000_000;
@@ -93,42 +91,12 @@ final class LateReleases implements Condition {
     }
 
     @Override
-    public boolean holds() {
-        return exclusion.holds();
-    }
-
-    @Override
-    public Optional<Judged> judged() {
-        return exclusion.judged();
-    }
-
-    @Override
-    public String explanation() {
-        return exclusion.explanation();
-    }
-
-    @Override
-    public Address node() {
-        return exclusion.node();
+    public Condition current() {
+        return exclusion;
     }
 
     @Override
     public Optional<TraceEvent> cause() {
         return cause;
-    }
-
-    @Override
-    public ImmutableList<Address> involved() {
-        return exclusion.involved();
-    }
-
-    @Override
-    public String advice() {
-        return exclusion.advice();
-    }
-
-    @Override
-    public ImmutableList<TraceEvent> facts() {
-        return exclusion.facts();
     }
 }

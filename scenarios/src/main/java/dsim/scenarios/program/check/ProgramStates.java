@@ -1,24 +1,21 @@
 package dsim.scenarios.program.check;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.check.Condition;
-import dsim.check.Judged;
 import dsim.check.Property;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * The check {@code same-state} among programs, which may exit. A program that has exited is not compared with programs
  * that go on. Once all have ended, the last states of the programs that exited with status 0 are compared.
  */
-final class ProgramStates implements Condition, StateSink {
+final class ProgramStates implements DelegatingCondition, StateSink {
 
     private final ImmutableSet<Address> members;
     private final Set<Address> up = new HashSet<>();
@@ -52,42 +49,8 @@ final class ProgramStates implements Condition, StateSink {
         }
     }
 
-    private Condition current() {
+    @Override
+    public Condition current() {
         return up.isEmpty() ? ofFinished : ofRunning;
-    }
-
-    @Override
-    public boolean holds() {
-        return current().holds();
-    }
-
-    @Override
-    public Optional<Judged> judged() {
-        return current().judged();
-    }
-
-    @Override
-    public String explanation() {
-        return current().explanation();
-    }
-
-    @Override
-    public Address node() {
-        return current().node();
-    }
-
-    @Override
-    public ImmutableList<Address> involved() {
-        return current().involved();
-    }
-
-    @Override
-    public String advice() {
-        return current().advice();
-    }
-
-    @Override
-    public ImmutableList<TraceEvent> facts() {
-        return current().facts();
     }
 }

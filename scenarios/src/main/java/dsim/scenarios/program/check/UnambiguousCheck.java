@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A check of leaders that is vacuous if its verdict depends on which node an id means. */
-final class UnambiguousCheck implements Condition {
+final class UnambiguousCheck implements DelegatingCondition {
 
     private final LeaderReadings readings;
     private final Condition byNumbers;
@@ -115,17 +115,7 @@ final class UnambiguousCheck implements Condition {
     }
 
     @Override
-    public Address node() {
-        return likely().node();
-    }
-
-    @Override
-    public ImmutableList<Address> involved() {
-        return likely().involved();
-    }
-
-    @Override
-    public ImmutableList<TraceEvent> facts() {
-        return likely().facts();
+    public Condition current() {
+        return likely();
     }
 }

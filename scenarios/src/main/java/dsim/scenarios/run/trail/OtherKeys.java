@@ -1,5 +1,6 @@
 package dsim.scenarios.run.trail;
 
+import dsim.check.Operation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,12 +20,12 @@ final class OtherKeys {
                 .operations
                 .values()
                 .forEach(operation ->
-                        quoted.add(QuotedOperation.keyOf(operation.begin().subject())));
+                        quoted.add(Operation.keyOf(operation.begin().subject())));
         if (!quoted.isEmpty()) {
             quoted.addAll(values);
             // A number in a message may just as well be a term or an index.
             steps.all.stream()
-                    .map(step -> QuotedOperation.keyOf(step.subject()))
+                    .map(step -> Operation.keyOf(step.subject()))
                     .filter(key -> !Words.isNumber(key))
                     .forEach(others::add);
         }

@@ -43,20 +43,6 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
         return new QuotedOperation(begin, end);
     }
 
-    /**
-     * The key of an observation that begins an operation. It is empty for a register, and for any other observation.
-     */
-    static String keyOf(Object begin) {
-        if (begin instanceof Operation.Read read) {
-            return read.key();
-        } else if (begin instanceof Operation.Write write) {
-            return write.key();
-        } else if (begin instanceof Operation.CompareAndSet cas) {
-            return cas.key();
-        }
-        return begin instanceof Operation.Remove remove ? remove.key() : "";
-    }
-
     String node() {
         return begin.node().host();
     }

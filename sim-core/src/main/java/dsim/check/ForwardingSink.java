@@ -1,17 +1,33 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 
-/** The base of a sink that wraps another sink. It forwards the notices that a host sends beside the events. */
-abstract class NoticeForwarder implements TraceSink {
+/** The base of a sink that wraps another sink. It forwards the events, and the notices that a host sends beside them. */
+public abstract class ForwardingSink implements TraceSink {
 
     private final TraceSink receiver;
 
-    NoticeForwarder(TraceSink receiver) {
+    protected ForwardingSink(TraceSink receiver) {
         this.receiver = receiver;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        receiver.on(event);
+    }
+
+    @Override
+    public void onEndOfRun(long endNanos) {
+        receiver.onEndOfRun(endNanos);
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return receiver.kinds();
     }
 
     @Override
