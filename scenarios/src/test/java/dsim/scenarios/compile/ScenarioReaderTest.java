@@ -341,7 +341,7 @@ class ScenarioReaderTest {
     private static ImmutableList<ExpectationSpec> claims() {
         Check<?> agreed = check(Toys.BULLY, "leader-agreed");
         return ImmutableList.of(
-                new ExpectationSpec.Always(check(Toys.BULLY, "at-most-one-leader")),
+                new ExpectationSpec.Always(check(Toys.BULLY, "at-most-one-leader"), ""),
                 new ExpectationSpec.Eventually(agreed, Optional.empty(), new Trigger("start"), ""),
                 new ExpectationSpec.Eventually(agreed, Optional.of(seconds(8)), new Trigger("heal"), ""),
                 new ExpectationSpec.Finally(agreed, Optional.empty(), ""),

@@ -147,7 +147,7 @@ public final class ProgramChecks {
             return written;
         }
         ExpectationSpec byDefault =
-                new ExpectationSpec.Always(new Check<>(ProgramAlgorithm.ALGORITHM, ProgramAlgorithm.NO_EXCEPTION));
+                new ExpectationSpec.Always(new Check<>(ProgramAlgorithm.ALGORITHM, ProgramAlgorithm.NO_EXCEPTION), "");
         return Stream.concat(written.stream(), Stream.of(byDefault).filter(each -> !written.contains(each)))
                 .collect(ImmutableList.toImmutableList());
     }
