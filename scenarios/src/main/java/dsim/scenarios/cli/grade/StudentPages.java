@@ -35,7 +35,7 @@ import java.util.function.BooleanSupplier;
  * The page of each student, and the failing scenario that it shows, beside the page of the class:
  * {@code marks-ada.html}.
  */
-final class StudentPages {
+record StudentPages(Console console, Path ofClass, GradeReport report, Grading grading, Interruption interruption) {
 
     /** How long the failure of one student is shrunk. Each smaller scenario may run into a timeout. */
     private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
@@ -52,19 +52,7 @@ final class StudentPages {
      */
     record Page(String student, String name, ImmutableMap<Path, String> files, Path scenario) {}
 
-    private final Console console;
-    private final Path ofClass;
-    private final GradeReport report;
-    private final Grading grading;
-    private final Interruption interruption;
 
-    StudentPages(Console console, Path ofClass, GradeReport report, Grading grading, Interruption interruption) {
-        this.grading = grading;
-        this.console = console;
-        this.ofClass = ofClass;
-        this.report = report;
-        this.interruption = interruption;
-    }
 
     /** Shrinks the first failure of a student. Thread safe. */
     Page of(Mark mark, StudentView view) {

@@ -32,24 +32,14 @@ import java.util.zip.ZipFile;
  * <p>The class path begins with the compiled sources. Next comes the root folder of the main file's package, and then
  * the entries of {@code -cp} in their order.
  */
-final class ProgramBuilder {
+record ProgramBuilder(Cache cache, Jdk jdk, ClassPath program, Path folder) {
 
     private static final String CLASSES = "classes";
 
     /** Has the main class in its first line, and then the program's own classes. */
     private static final String INDEX = "classes.txt";
 
-    private final Cache cache;
-    private final Jdk jdk;
-    private final ClassPath program;
-    private final Path folder;
 
-    ProgramBuilder(Cache cache, Jdk jdk, ClassPath program, Path folder) {
-        this.cache = cache;
-        this.jdk = jdk;
-        this.program = program;
-        this.folder = folder;
-    }
 
     /**
      * Builds the program.

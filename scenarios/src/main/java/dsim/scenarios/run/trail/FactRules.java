@@ -20,21 +20,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Proposes the facts of a failure, and what their nodes had just received and reported. */
-final class FactRules {
+record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
 
-    private final Ranking ranking;
-    private final StepsToFailure steps;
-    private final Complaint complaint;
-    private final MessageText texts;
-    private final List<String> values;
 
-    FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
-        this.ranking = ranking;
-        this.steps = steps;
-        this.complaint = complaint;
-        this.texts = texts;
-        this.values = values;
-    }
 
     void showFacts() {
         complaint.facts.forEach(fact -> ranking.propose(FACT, fact));

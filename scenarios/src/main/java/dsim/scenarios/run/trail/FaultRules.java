@@ -16,19 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Proposes the faults, disturbed messages and changes of roles around the core of a trail. */
-final class FaultRules {
+record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Faults faults) {
 
-    private final Ranking ranking;
-    private final StepsToFailure steps;
-    private final Complaint complaint;
-    private final Faults faults;
 
-    FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Faults faults) {
-        this.ranking = ranking;
-        this.steps = steps;
-        this.complaint = complaint;
-        this.faults = faults;
-    }
 
     /** Proposes the last messages to the trail's nodes that were lost, late or duplicated while the trail went on. */
     void showDisturbances(List<Step> core) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Proposes what the nodes were waiting for, if a check has failed because something did not happen. */
-final class OmissionRules {
+record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint, List<String> values) {
 
     /** Limits the search in runs with many nodes. */
     private static final int CHANNELS_MAX = 200;
@@ -27,17 +27,7 @@ final class OmissionRules {
      */
     record Silence(long sinceNanos) {}
 
-    private final Ranking ranking;
-    private final StepsToFailure steps;
-    private final Complaint complaint;
-    private final List<String> values;
 
-    OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint, List<String> values) {
-        this.ranking = ranking;
-        this.steps = steps;
-        this.complaint = complaint;
-        this.values = values;
-    }
 
     void showOmission() {
         for (int i = 0; i < complaint.nodes.size(); i++) {

@@ -14,22 +14,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses the strings by which a trail recognizes the messages that belong to the facts of a failure. */
-final class QuotedValues {
+record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts) {
 
     private static final int WORDS_OF_FACT_MAX = 2;
 
     /** Shorter numbers also occur by chance, as counters and identifiers. */
     private static final int DISTINCT_DIGITS = 3;
 
-    private final Complaint complaint;
-    private final StepsToFailure steps;
-    private final MessageText texts;
 
-    private QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts) {
-        this.complaint = complaint;
-        this.steps = steps;
-        this.texts = texts;
-    }
 
     /**
      * The values, beginning with the latest fact. A small number comes with the name of its field, as in

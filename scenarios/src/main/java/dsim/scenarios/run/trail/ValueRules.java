@@ -11,21 +11,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Proposes the messages that carried a quoted value. */
-final class ValueRules {
+record ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
 
-    private final Ranking ranking;
-    private final StepsToFailure steps;
-    private final Complaint complaint;
-    private final MessageText texts;
-    private final List<String> values;
 
-    ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
-        this.ranking = ranking;
-        this.steps = steps;
-        this.complaint = complaint;
-        this.texts = texts;
-        this.values = values;
-    }
 
     /**
      * Proposes the messages that carried a value, the first of each type on each link, and what made a node send the
