@@ -60,7 +60,9 @@ public record SpaceTime(
                 texts,
                 spans,
                 ImmutableList.<Mark>builder().add(first).addAll(marks).build(),
-                endNanos, events, ImmutableMap.of());
+                endNanos,
+                events,
+                ImmutableMap.of());
     }
 
     @Override

@@ -24,9 +24,4 @@ public record Limits(long events, long eventsPerInstant, int pending, int frameB
         }
         pending = Math.min(pending, PENDING_MAX);
     }
-
-    /** Returns these limits with another number of events. */
-    public Limits withEvents(long events) {
-        return new Limits(events, eventsPerInstant, pending, frameBytes);
-    }
 }

@@ -192,11 +192,9 @@ public final class ScenarioDraft {
                 .map(duration -> "for: " + ValueTypes.text(duration) + ", ")
                 .orElse("");
         boolean isOfMessage = fault.fault().singleMessage().isPresent();
-        String at =
-                isOfMessage ? "" : "at: " + ValueTypes.text(fault.at()) + ", ";
-        String wait = fault.waitForSend().isZero()
-                ? ""
-                : "wait-for-send: " + ValueTypes.text(fault.waitForSend()) + ", ";
+        String at = isOfMessage ? "" : "at: " + ValueTypes.text(fault.at()) + ", ";
+        String wait =
+                fault.waitForSend().isZero() ? "" : "wait-for-send: " + ValueTypes.text(fault.waitForSend()) + ", ";
         return value("{" + at + wait + lasting + fault.text().replaceFirst(" ", ": ")
                 + (fault.isRandom() ? ", random: true" : "") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
     }

@@ -256,7 +256,8 @@ public final class Grading {
     }
 
     private GradedRun run(Scenario scenario, Submission submission) {
-        ImmutableSet<Address> teachers = scenario.nodes(group -> submission.teachers().contains(group.name()))
+        ImmutableSet<Address> teachers = scenario.nodes(
+                        group -> submission.teachers().contains(group.name()))
                 .collect(ImmutableSet.toImmutableSet());
         Incidents ofDrawn = new Incidents(scenario, teachers);
         Incidents ofPlan = new Incidents(scenario, teachers);

@@ -64,7 +64,8 @@ public final class AimedFaults {
         ImmutableList<FaultSchedule.Entry> aimed = Streams.mapWithIndex(
                         scenario.withDrawnFaults().faults().entries().stream()
                                 .skip(scenario.faults().entries().size()),
-                        (fault, i) -> Objects.requireNonNull(fault).with(Duration.ofNanos(times.get((int) i)), fault.fault()))
+                        (fault, i) ->
+                                Objects.requireNonNull(fault).with(Duration.ofNanos(times.get((int) i)), fault.fault()))
                 .sorted(Comparator.comparing(FaultSchedule.Entry::at))
                 .collect(ImmutableList.toImmutableList());
         return scenario.withDrawnFaults().withFaults(scenario.faults().and(new FaultSchedule(aimed)));

@@ -248,8 +248,7 @@ public record Scenario(
 
     private static FaultSchedule givingWay(FaultSchedule drawn) {
         return new FaultSchedule(drawn.entries().stream()
-                .map(fault -> fault.drawn(/* givesWay= */ true, 
-                        fault.waitForSend()))
+                .map(fault -> fault.drawn(/* givesWay= */ true, fault.waitForSend()))
                 .collect(ImmutableList.toImmutableList()));
     }
 

@@ -63,8 +63,7 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
             String reason,
             Optional<Long> atNanos,
             ImmutableList<String> nodes,
-            ImmutableList<Duty> duties) {
-    }
+            ImmutableList<Duty> duties) {}
 
     /** The check as the expectations of a scenario hold it. */
     public CheckDefinition<C> definition() {

@@ -107,9 +107,9 @@ public final class FaultPlan {
                 .map(PlannedAction::at)
                 .max(Comparator.naturalOrder())
                 .filter(last -> last.compareTo(begin(fault)) < 0)
-                .map(last ->
-                        "no request of the workload follows " + fault.option().flag() + " " + fault.text()
-                                + ". To see how the fault affects requests, let it begin before " + ValueTypes.text(last));
+                .map(last -> "no request of the workload follows "
+                        + fault.option().flag() + " " + fault.text()
+                        + ". To see how the fault affects requests, let it begin before " + ValueTypes.text(last));
     }
 
     /** Says that an end cuts off a fault or a request only because it was postponed. */

@@ -5,8 +5,6 @@ import com.google.common.collect.ImmutableMap;
 /** The values of parameters by name. Equal if names and values are equal. */
 public record Values(ImmutableMap<String, Object> byName) {
 
-
-
     boolean contains(Parameter<?> field) {
         return byName.containsKey(field.name());
     }

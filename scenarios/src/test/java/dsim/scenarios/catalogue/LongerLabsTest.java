@@ -28,7 +28,8 @@ class LongerLabsTest {
     /** Use {@code -Dseed} and {@code -Dcases} for other and more options. */
     static Stream<String> labs() {
         Random random = new Random(Long.getLong("seed", 8191));
-        return Labs.ALL.stream().map(Lab::scenario)
+        return Labs.ALL.stream()
+                .map(Lab::scenario)
                 .flatMap(lab -> Stream.generate(() -> lab + options(random)).limit(Integer.getInteger("cases", 1)));
     }
 

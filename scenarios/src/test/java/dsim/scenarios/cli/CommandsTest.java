@@ -69,7 +69,9 @@ class CommandsTest {
                 .toList();
         assertTrue(names.contains("bully-leader-crash"), said.out());
         assertEquals(
-                Stream.concat(Labs.ALL.stream().map(Lab::scenario), AlgorithmRegistry.ofClassPath().scenarios().names().stream())
+                Stream.concat(
+                                Labs.ALL.stream().map(Lab::scenario),
+                                AlgorithmRegistry.ofClassPath().scenarios().names().stream())
                         .distinct()
                         .toList(),
                 names);

@@ -240,7 +240,9 @@ class GradeIT {
                         pipe.environment(),
                         pipe.call(),
                         pipe.algorithms(),
-                        pipe.inputs(), out, Optional.empty()),
+                        pipe.inputs(),
+                        out,
+                        Optional.empty()),
                 "grade s.yaml ann --seeds 1..10000".split(" ", -1)))) {
             assertThat(grade.prints("0 of 1 students").printed()).doesNotContain("1 of 1 students");
         }

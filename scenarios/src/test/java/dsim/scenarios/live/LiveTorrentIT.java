@@ -108,7 +108,9 @@ class LiveTorrentIT {
                         ImmutableMap.of(),
                         Invocation.byName(),
                         AlgorithmRegistry.ofClassPath(),
-                        new Inputs(), out, Optional.empty()),
+                        new Inputs(),
+                        out,
+                        Optional.empty()),
                 args));
         BufferedReader lines = new BufferedReader(reader);
         String line = lines.readLine();

@@ -34,6 +34,9 @@ class LabsTest {
         assertEquals(
                 Labs.ALL.size(),
                 Set.copyOf(Lists.transform(Labs.ALL, Lab::name)).size());
-        assertTrue(AlgorithmRegistry.ofClassPath().scenarios().names().containsAll(Lists.transform(Labs.ALL, Lab::scenario)));
+        assertTrue(AlgorithmRegistry.ofClassPath()
+                .scenarios()
+                .names()
+                .containsAll(Lists.transform(Labs.ALL, Lab::scenario)));
     }
 }

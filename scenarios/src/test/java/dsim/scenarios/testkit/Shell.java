@@ -145,6 +145,8 @@ public final class Shell {
                 environment,
                 Invocation.byName(),
                 algorithms.get(),
-                new Inputs(), out, Optional.empty());
+                new Inputs(),
+                out,
+                Optional.empty());
     }
 }

@@ -197,7 +197,11 @@ public final class Classroom {
         Simulation.Builder plan = Simulation.with(seed)
                 .network(key ->
                         Network.builder(seeds.size() + peers.size(), LINK).build(key))
-                .limits(Limits.DEFAULT.withEvents(1_000_000_000))
+                .limits(new Limits(
+                        1_000_000_000,
+                        Limits.DEFAULT.eventsPerInstant(),
+                        Limits.PENDING_MAX,
+                        Limits.DEFAULT.frameBytes()))
                 .faults(new FaultSchedule(ImmutableList.copyOf(faults)))
                 .encoding(bytes);
         PeerConfig config = config();

@@ -52,8 +52,6 @@ record StudentPages(Console console, Path ofClass, GradeReport report, Grading g
      */
     record Page(String student, String name, ImmutableMap<Path, String> files, Path scenario) {}
 
-
-
     /** Shrinks the first failure of a student. Thread safe. */
     Page of(Mark mark, StudentView view) {
         String name = String.valueOf(ofClass.getFileName()).replaceFirst("\\.[^.]*$", "") + "-"

@@ -18,8 +18,7 @@ public final class UnjudgedPrograms {
 
     /** The names of the programs' nodes, by the name of each check that leaves them out. */
     public static ImmutableSetMultimap<String, String> in(Scenario scenario) {
-        List<Address> programs = scenario.nodes(Group::runsPrograms)
-                .toList();
+        List<Address> programs = scenario.nodes(Group::runsPrograms).toList();
         ImmutableSetMultimap.Builder<String, String> unjudged = ImmutableSetMultimap.builder();
         scenario.claims().stream()
                 .filter(claim -> claim.isOfSafety() || claim.isGoal()) // 'sometimes' needs only one witness

@@ -346,9 +346,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
             scope.refuse(
                     place,
                     "none of these nodes has crashed before "
-                            + (entry.when().isPresent()
-                                    ? "this restart"
-                                    : ValueTypes.text(entry.at())));
+                            + (entry.when().isPresent() ? "this restart" : ValueTypes.text(entry.at())));
         }
     }
 

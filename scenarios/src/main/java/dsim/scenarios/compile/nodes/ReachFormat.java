@@ -117,8 +117,7 @@ final class ReachFormat {
                             && params(other).get("hosts") instanceof Tree.Leaf hosts
                             && hosts.text().equals("local");
         });
-        return group.with(
-                new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
+        return group.with(new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
     }
 
     /**

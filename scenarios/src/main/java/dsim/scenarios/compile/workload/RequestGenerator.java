@@ -80,8 +80,8 @@ record RequestGenerator<A extends Record>(
     }
 
     private Drawn request(Duration at, Address node, List<Choice> choices) {
-        StringBuilder yaml = new StringBuilder(
-                "{at: " + ValueTypes.text(at) + ", do: " + action.name() + ", node: " + node.host());
+        StringBuilder yaml =
+                new StringBuilder("{at: " + ValueTypes.text(at) + ", do: " + action.name() + ", node: " + node.host());
         byName(choices)
                 .forEach((name, choice) ->
                         yaml.append(choice.yaml().isEmpty() ? "" : ", " + name + ": " + choice.yaml()));

@@ -27,8 +27,8 @@ final class PinnedFaults {
         }
         // A fault may have waited for a holder of its role, but it would not wait for a named node.
         boolean hasFixedTime = entry.when().isEmpty() && entry.waitForSend().isZero();
-        return entry.with(hasFixedTime ? Duration.ofNanos(line.armedAtNanos().orElseThrow()) : entry.at(),
-                
+        return entry.with(
+                hasFixedTime ? Duration.ofNanos(line.armedAtNanos().orElseThrow()) : entry.at(),
                 entry.fault().aimedAt(Lists.transform(hit, Target.Nodes::new)));
     }
 }

@@ -53,7 +53,9 @@ public record Bounds(
         Range<Duration> lasting = chaos.map(Chaos::lasting).orElse(LASTING);
         return new Bounds(
                 Sets.immutableEnumSet(kinds.isPresent() ? kinds.get() : kindsOf(scenario)),
-                ImmutableSet.copyOf(chaos.map(Chaos::nodes).orElseGet(() -> scenario.nodes().collect(ImmutableList.toImmutableList()))),
+                chaos.map(random -> random.nodes().stream())
+                        .orElseGet(scenario::nodes)
+                        .collect(ImmutableSet.toImmutableSet()),
                 times,
                 new Range<>(Comparators.min(lasting.low(), length), Comparators.min(lasting.high(), length)),
                 hasEarlyEnds);

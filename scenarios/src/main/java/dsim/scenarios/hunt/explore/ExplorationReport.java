@@ -137,7 +137,8 @@ public final class ExplorationReport {
                         SeedList.range(result.seeds().get(0), result.seeds().size())),
                 Facts.fact(
                         "window",
-                        ValueTypes.text(bounds.window().low()) + " to " + (end.equals(Bounds.ENDLESS) ? "the end" : ValueTypes.text(end))),
+                        ValueTypes.text(bounds.window().low()) + " to "
+                                + (end.equals(Bounds.ENDLESS) ? "the end" : ValueTypes.text(end))),
                 Facts.fact(
                         "nodes",
                         hasAllNodes() ? "all" : joined(bounds.nodes().stream().map(Address::host))),
@@ -154,8 +155,9 @@ public final class ExplorationReport {
 
     private String meaning(Kind kind) {
         String longest = ValueTypes.text(bounds.lasting().high()) + ", within the window";
-        String durations =
-                bounds.lasting().isOne() ? longest : ValueTypes.text(bounds.lasting().low()) + " or " + longest;
+        String durations = bounds.lasting().isOne()
+                ? longest
+                : ValueTypes.text(bounds.lasting().low()) + " or " + longest;
         return switch (kind) {
             case LATE -> "a message has the longest latency instead of the shortest";
             case SLOW -> "a message is delayed by " + longest;

@@ -159,8 +159,7 @@ public final class Variations {
     /** The lines at which threads of a group were stopped before the failure. */
     private static ImmutableList<String> switchLines(ScenarioShrinker.Failing failing, String group) {
         Scenario scenario = failing.result().scenario();
-        List<Address> nodes = scenario.nodes(each -> each.name().equals(group))
-                .toList();
+        List<Address> nodes = scenario.nodes(each -> each.name().equals(group)).toList();
         Set<String> lines = new LinkedHashSet<>();
         ScenarioRun.evaluate(scenario, event -> {
             if (event.subject() instanceof ProgramObservation.Preempted preempted

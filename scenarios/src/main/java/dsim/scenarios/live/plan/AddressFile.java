@@ -94,9 +94,7 @@ public final class AddressFile {
     }
 
     private static ImmutableSet<String> nodes(Scenario scenario, Predicate<Group> isWanted) {
-        return scenario.nodes(isWanted)
-                .map(Address::host)
-                .collect(ImmutableSet.toImmutableSet());
+        return scenario.nodes(isWanted).map(Address::host).collect(ImmutableSet.toImmutableSet());
     }
 
     private String place(int line) {

@@ -2,7 +2,6 @@ package dsim.scenarios.program.check;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import dsim.actor.Address;
 import dsim.check.Condition;
 import dsim.check.Judged;
 import dsim.trace.TraceEvent;

@@ -39,8 +39,6 @@ record ProgramBuilder(Cache cache, Jdk jdk, ClassPath program, Path folder) {
     /** Has the main class in its first line, and then the program's own classes. */
     private static final String INDEX = "classes.txt";
 
-
-
     /**
      * Builds the program.
      *

@@ -50,7 +50,11 @@ public record ParamOption(
                 type = ((ParameterizedType) type).getActualTypeArguments()[0];
             }
             options.add(new ParamOption(
-                    parameters.get(i), component.getAnnotation(Param.class), ConfigSchema.rawType(type), isList, isOptional));
+                    parameters.get(i),
+                    component.getAnnotation(Param.class),
+                    ConfigSchema.rawType(type),
+                    isList,
+                    isOptional));
         }
         return options.build();
     }

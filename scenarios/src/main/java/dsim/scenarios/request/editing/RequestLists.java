@@ -27,9 +27,6 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
     /** The requests of a list follow within this time, so that they come before the end of the lab. */
     private static final long SPREAD_MILLIS = 10_000;
 
-
-    
-
     private List<String> values() {
         if (!isExercise || !places.mayList() || !given.value().contains(",")) {
             return List.of(given.value());

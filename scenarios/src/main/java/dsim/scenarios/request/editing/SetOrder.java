@@ -22,9 +22,6 @@ import java.util.function.UnaryOperator;
  */
 record SetOrder(Request request, UnaryOperator<Request> lists) {
 
-
-    
-
     /** The request with the edits of the lists. */
     Request combined() {
         List<Edit.Given> options = lists.apply(request).edits().stream()

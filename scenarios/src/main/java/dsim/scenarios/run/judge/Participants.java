@@ -43,12 +43,10 @@ final class Participants implements TraceSink {
     private final SetMultimap<String, String> receivers = LinkedHashMultimap.create();
 
     Participants(Scenario scenario, Check<?> check) {
-        List<Address> all = scenario.nodes()
-                .toList();
+        List<Address> all = scenario.nodes().toList();
         List<Address> named = CheckKind.of(check).nodes();
         if (named.isEmpty()) {
-            named = scenario.nodes(group -> isJudged(group, check))
-                    .toList();
+            named = scenario.nodes(group -> isJudged(group, check)).toList();
         }
         this.judged = ImmutableSet.copyOf(Lists.transform(named.isEmpty() ? all : named, Address::host));
         this.needsMessages = judged.size() < all.size()

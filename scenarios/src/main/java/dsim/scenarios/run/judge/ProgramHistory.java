@@ -49,7 +49,8 @@ final class ProgramHistory implements Expectation, StateSink {
 
     /** Returns the check that suits the clients of a scenario. */
     static Expectation orPlain(Scenario scenario, String name, Linearizable.Model model) {
-        boolean countsAttempts = ProgramSettings.anyIn(scenario, settings -> settings.edition().has(Behaviour.COUNTED_ATTEMPTS));
+        boolean countsAttempts =
+                ProgramSettings.anyIn(scenario, settings -> settings.edition().has(Behaviour.COUNTED_ATTEMPTS));
         return countsAttempts ? new ProgramHistory(name, model) : new Linearizable(name, model);
     }
 

@@ -117,7 +117,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
     }
 
     /** Whether a record has a hash that matches its text. Line ends, indentation and a byte order mark do not count. */
-public static boolean isIntact(String text) {
+    public static boolean isIntact(String text) {
         if (!text.contains('"' + SEAL + '"')) {
             return false;
         }

@@ -18,8 +18,6 @@ import java.util.Map;
 /** The results of the checks in the report of a run. */
 record ReportChecks(RunResult result) {
 
-
-
     Table table() {
         Table.Builder table = Table.titled(
                 "checks",

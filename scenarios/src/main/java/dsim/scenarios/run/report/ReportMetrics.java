@@ -41,8 +41,6 @@ record ReportMetrics(RunResult result, World world) {
             "timers.fired",
             "tcp.retransmissions");
 
-
-
     Facts facts() {
         ImmutableList.Builder<Fact> metrics = ImmutableList.builder();
         metrics.add(new Fact("", "messages", sentence()));

@@ -37,8 +37,6 @@ record ReportTimeline(RunResult result) {
         }
     }
 
-
-
     /** Faults and role changes in order of time. A hidden table has no title, and appears only in JSON. */
     Table table(boolean isHidden) {
         Map<Long, Moment> moments = new TreeMap<>();

@@ -14,8 +14,6 @@ import java.util.Optional;
 /** The verdict in the report of a run, and the summary beside it. */
 record ReportVerdict(RunResult result, Optional<String> unreachable) {
 
-
-
     Status status() {
         if (unreachable.isPresent()) {
             return Status.UNREACHABLE;

@@ -44,8 +44,6 @@ record RunCharts(RunResult result, RunTimeline observed) {
 
     private static final String FLOW = "Messages over time";
 
-
-
     ImmutableList<Section> sections() {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         if (!result.roles().isEmpty()

@@ -42,7 +42,8 @@ final class HostPlans {
                     .forEach((node, port) ->
                             taken.add(new Port(group.reach().hosts().get(node), port)));
         }
-        boolean actorsUseSockets = ProgramSettings.anyIn(scenario, settings -> !settings.edition().has(Behaviour.DIRECT_ACTOR_MESSAGES));
+        boolean actorsUseSockets =
+                ProgramSettings.anyIn(scenario, settings -> !settings.edition().has(Behaviour.DIRECT_ACTOR_MESSAGES));
         ImmutableMap.Builder<Address, HostPlan> plans = ImmutableMap.builder();
         for (Group group : scenario.groups()) {
             group.addresses().forEach(node -> plans.put(node, plan(group, node, taken, actorsUseSockets)));

@@ -82,8 +82,7 @@ public final class EarlyExits implements TraceSink {
 
     /** A section that says so if all programs of a scenario have exited at their start. */
     public Optional<Section> section(Scenario scenario) {
-        List<Address> programs = scenario.nodes(Group::runsPrograms)
-                .toList();
+        List<Address> programs = scenario.nodes(Group::runsPrograms).toList();
         if (!exitedAtStart.containsAll(programs)) {
             return Optional.empty();
         }

@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 /** Proposes the facts of a failure, and what their nodes had just received and reported. */
 record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
 
-
-
     void showFacts() {
         complaint.facts.forEach(fact -> ranking.propose(FACT, fact));
         complaint.endings.forEach(step -> ranking.propose(FACT, step));

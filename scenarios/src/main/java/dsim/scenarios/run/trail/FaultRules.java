@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 /** Proposes the faults, disturbed messages and changes of roles around the core of a trail. */
 record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Faults faults) {
 
-
-
     /** Proposes the last messages to the trail's nodes that were lost, late or duplicated while the trail went on. */
     void showDisturbances(List<Step> core) {
         Set<Address> nodes = Ranking.nodesIn(core);

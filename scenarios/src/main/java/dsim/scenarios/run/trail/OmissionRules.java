@@ -27,8 +27,6 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
      */
     record Silence(long sinceNanos) {}
 
-
-
     void showOmission() {
         for (int i = 0; i < complaint.nodes.size(); i++) {
             showWaiting(complaint.nodes.get(i), (values.isEmpty() ? DIRECT : BACKGROUND) + 2 * i * NEXT);

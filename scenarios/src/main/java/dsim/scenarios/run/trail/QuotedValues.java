@@ -21,8 +21,6 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
     /** Shorter numbers also occur by chance, as counters and identifiers. */
     private static final int DISTINCT_DIGITS = 3;
 
-
-
     /**
      * The values, beginning with the latest fact. A small number comes with the name of its field, as in
      * {@code term=4}.

@@ -139,7 +139,8 @@ final class StepText {
 
     private static String crash(Step crash, boolean isSingular) {
         String restart = crash.end
-                .map(start -> (isSingular ? ", and restarts at " : ", and restart at ") + RunText.time(start.timeNanos()))
+                .map(start ->
+                        (isSingular ? ", and restarts at " : ", and restart at ") + RunText.time(start.timeNanos()))
                 .orElse("");
         if (crash.subject() == FaultKind.POWER_LOSS) {
             return (isSingular ? " loses power" : " lose power") + restart;
@@ -251,7 +252,9 @@ final class StepText {
                 case UNANSWERED -> node + " tries to connect to " + peer + ", and gets no answer";
                 case ABANDONED ->
                     node + " gives up connecting to " + peer
-                            + (step.origin == step ? "" : " (no answer since " + RunText.time(step.origin.atNanos()) + ")");
+                            + (step.origin == step
+                                    ? ""
+                                    : " (no answer since " + RunText.time(step.origin.atNanos()) + ")");
                 case PEER_GONE -> node + "'s connection to " + peer + " ends (closed)";
             };
         }

@@ -54,8 +54,7 @@ final class StepsToFailure {
     StepsToFailure(List<Step> recorded, FailedRun run) {
         long failureNanos = run.failure().atNanos();
         // The timers of programs have no names, so they tell nothing.
-        programs = run.scenario().nodes(Group::runsPrograms)
-                .collect(ImmutableSet.toImmutableSet());
+        programs = run.scenario().nodes(Group::runsPrograms).collect(ImmutableSet.toImmutableSet());
         all = joined(recorded.stream()
                 .filter(step -> step.atNanos() <= failureNanos)
                 .filter(step -> !step.is(Kind.TIMER) || !programs.contains(step.node()))

@@ -13,8 +13,6 @@ import java.util.function.Predicate;
 /** Proposes the messages that carried a quoted value. */
 record ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, MessageText texts, List<String> values) {
 
-
-
     /**
      * Proposes the messages that carried a value, the first of each type on each link, and what made a node send the
      * very first.

@@ -63,9 +63,7 @@ final class Scene {
         this.onsetNanos = recorded.onset.of(result);
         this.names = names;
         Terms terms = Labs.termsOf(result.scenario());
-        result.scenario().nodes()
-                .limit(NODES_MAX)
-                .forEach(node -> shownNames.put(node.host(), terms.nameOf(node)));
+        result.scenario().nodes().limit(NODES_MAX).forEach(node -> shownNames.put(node.host(), terms.nameOf(node)));
         this.hasPrograms = result.scenario().hasPrograms();
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);

@@ -46,7 +46,9 @@ class ProgressLineTest {
                 pipe.environment(),
                 pipe.call(),
                 pipe.algorithms(),
-                pipe.inputs(), screen, Optional.empty());
+                pipe.inputs(),
+                screen,
+                Optional.empty());
     }
 
     private String lineAt(long time) throws InterruptedException {
