@@ -63,6 +63,7 @@ class StoredFilesTest {
     private static final String TWENTY_FIRST = "0.20.0";
     private static final String TWENTY_SECOND = "0.21.0";
     private static final String TWENTY_THIRD = "0.22.0";
+    private static final String TWENTY_FOURTH = "0.23.0";
     private static final String TASK = SECOND + "/three.yaml";
 
     /** The files of each release that replay as identical, and need no program. */
@@ -175,6 +176,7 @@ class StoredFilesTest {
                     .putAll(TWENTY_FIRST, "three", "three/events.jsonl", "three.html", "late-listed-node")
                     .putAll(TWENTY_SECOND, "three", "three/events.jsonl", "three.html", "unix-times")
                     .putAll(TWENTY_THIRD, "three", "three/events.jsonl", "three.html")
+                    .putAll(TWENTY_FOURTH, "three", "three/events.jsonl", "three.html")
                     .build();
 
     @TempDir
@@ -493,7 +495,8 @@ class StoredFilesTest {
                 TWENTIETH,
                 TWENTY_FIRST,
                 TWENTY_SECOND,
-                TWENTY_THIRD
+                TWENTY_THIRD,
+                TWENTY_FOURTH
             })
     void includeAProgram(String release) {
         PythonLab.assumePython();
@@ -524,7 +527,8 @@ class StoredFilesTest {
                 TWENTIETH,
                 TWENTY_FIRST,
                 TWENTY_SECOND,
-                TWENTY_THIRD
+                TWENTY_THIRD,
+                TWENTY_FOURTH
             })
     void includeAJournalThatOpens(String release) {
         run("replay", release + "/journal.jsonl")

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /** Keeps the basic tests from growing with each release: they replay the newest two releases, and the proofs all others. */
 final class StoredReleases {
 
-    private static final ImmutableSet<String> NEWEST_TWO = ImmutableSet.of("0.21.0", "0.22.0");
+    private static final ImmutableSet<String> NEWEST_TWO = ImmutableSet.of("0.22.0", "0.23.0");
 
     private StoredReleases() {}
 
