@@ -1,6 +1,5 @@
 package dsim.scenarios.replay;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
@@ -45,8 +44,7 @@ public final class FailureAdvice {
                 options,
                 words -> workspace
                         .call()
-                        .with(ImmutableList.copyOf(
-                                Iterables.concat(Consent.replay(saved.toString(), result.scenario()), words))));
+                        .with(Iterables.concat(Consent.replay(saved.toString(), result.scenario()), words)));
     }
 
     /** The command that shrinks the failure of a saved run. */
@@ -56,7 +54,7 @@ public final class FailureAdvice {
         if (result.scenario().hasPrograms()) {
             words.addAll(List.of("--no-variations", Consent.OPTION));
         }
-        return workspace.call().with(ImmutableList.copyOf(words));
+        return workspace.call().with(words);
     }
 
     static String sentence(Verdict failure) {

@@ -1,6 +1,7 @@
 package dsim.scenarios.replay;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.document.Answer;
 import dsim.document.Command;
 import dsim.document.Document;
@@ -83,12 +84,8 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
     }
 
     private Command command(String... options) {
-        return workspace
-                .call()
-                .with(ImmutableList.<String>builder()
-                        .addAll(Consent.replay(given.toString(), result().scenario()))
-                        .add(options)
-                        .build());
+        List<String> replay = Consent.replay(given.toString(), result().scenario());
+        return workspace.call().with(Iterables.concat(replay, List.of(options)));
     }
 
     private RunReport report() {

@@ -1,6 +1,7 @@
 package dsim.scenarios.workspace;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.document.Command;
 import dsim.document.Document;
 
@@ -24,15 +25,10 @@ public record Invocation(ImmutableList<String> program, boolean isMaven, Immutab
     }
 
     /** The command line for some arguments. */
-    public Command with(ImmutableList<String> arguments) {
-        ImmutableList<String> all = ImmutableList.<String>builder()
-                .addAll(options)
-                .addAll(arguments)
-                .build();
-        return new Command(ImmutableList.<String>builder()
-                .addAll(program)
-                .addAll(isMaven ? ImmutableList.of("-Dexec.args=" + new Command(all)) : all)
-                .build());
+    public Command with(Iterable<String> arguments) {
+        ImmutableList<String> all = ImmutableList.copyOf(Iterables.concat(options, arguments));
+        ImmutableList<String> passed = isMaven ? ImmutableList.of("-Dexec.args=" + new Command(all)) : all;
+        return new Command(ImmutableList.copyOf(Iterables.concat(program, passed)));
     }
 
     /**

@@ -42,9 +42,8 @@ public interface Workspace {
     }
 
     /** A refusal that offers another command. */
-    default UsageException refusal(String sentence, List<String> arguments) {
+    default UsageException refusal(String sentence, Iterable<String> arguments) {
         return new UsageException(
-                sentence,
-                ImmutableList.of(call().with(ImmutableList.copyOf(arguments)).toString()));
+                sentence, ImmutableList.of(call().with(arguments).toString()));
     }
 }

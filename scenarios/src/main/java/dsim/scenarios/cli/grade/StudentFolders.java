@@ -1,6 +1,5 @@
 package dsim.scenarios.cli.grade;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.console.Console;
@@ -43,12 +42,10 @@ final class StudentFolders {
 
     StudentFolders(Console console, String file, Overrides overrides, ClassList list, Optional<Path> reference) {
         if (Resolver.kindOf(console, file).isSavedRun()) {
-            throw new UsageException(
+            throw console.refusal(
                     "'" + file + "' is a saved run, which does not show which programs are the student's."
                             + " Write its scenario to a file, remove 'folder' from the student's groups, and grade with that file:",
-                    ImmutableList.of(console.call()
-                            .with(ImmutableList.of("export", file, "--format", "scenario", "--out", "assignment.yaml"))
-                            .toString()));
+                    List.of("export", file, "--format", "scenario", "--out", "assignment.yaml"));
         } else if (!Files.isRegularFile(console.directory().resolve(file))) {
             throw new UsageException(
                     "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");

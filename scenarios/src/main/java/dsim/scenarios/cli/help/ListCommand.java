@@ -263,10 +263,8 @@ public final class ListCommand implements Callable<Integer> {
     }
 
     private ImmutableList<Word> parameters() {
-        String name = algorithm.orElseThrow(() -> new UsageException(
-                "the parameters of which algorithm? For example:",
-                ImmutableList.of(
-                        console.call().with("list", "parameters", "bully").toString())));
+        String name = algorithm.orElseThrow(() -> console.refusal(
+                "the parameters of which algorithm? For example:", List.of("list", "parameters", "bully")));
         if (!console.algorithms().names().contains(name)) {
             throw new UsageException("unknown algorithm '" + name + "'. "
                     + AlgorithmRegistry.hint(name, console.algorithms().names()));
