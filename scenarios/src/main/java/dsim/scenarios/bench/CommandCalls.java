@@ -1,6 +1,7 @@
 package dsim.scenarios.bench;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,10 +58,7 @@ final class CommandCalls implements Workload.Execution {
     private double collectionMillis;
 
     private CommandCalls(Engine engine, ImmutableList<String> arguments, long operations) {
-        this.command = new ProcessBuilder(ImmutableList.<String>builder()
-                        .addAll(program(engine))
-                        .addAll(arguments)
-                        .build())
+        this.command = new ProcessBuilder(ImmutableList.copyOf(Iterables.concat(program(engine), arguments)))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         this.command.environment().merge("DSIM_JAVA_OPTS", LOG_COLLECTIONS, (set, log) -> set + " " + log);

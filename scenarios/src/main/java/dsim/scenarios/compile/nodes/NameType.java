@@ -2,6 +2,7 @@ package dsim.scenarios.compile.nodes;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.algorithm.CheckDefinition;
 import dsim.scenarios.compile.value.OldWords;
@@ -94,10 +95,8 @@ public final class NameType<E> extends ValueType<E> {
     }
 
     private ImmutableList<AlgorithmDefinition<?, ?, ?>> all() {
-        return ImmutableList.<AlgorithmDefinition<?, ?, ?>>builder()
-                .addAll(registry.algorithms())
-                .add(ProgramAlgorithm.ALGORITHM)
-                .build();
+        return ImmutableList.copyOf(
+                Iterables.concat(registry.algorithms(), ImmutableList.of(ProgramAlgorithm.ALGORITHM)));
     }
 
     private ImmutableList<E> named(Collection<AlgorithmDefinition<?, ?, ?>> algorithms) {

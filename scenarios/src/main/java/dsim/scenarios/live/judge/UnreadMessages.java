@@ -2,6 +2,7 @@ package dsim.scenarios.live.judge;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.document.Numbers;
 import dsim.scenarios.run.record.BrokenRecordException;
@@ -47,12 +48,7 @@ public record UnreadMessages(long count, ImmutableList<Example> examples, Option
                 && examples.stream().noneMatch(known -> known.content.equals(message.content));
         return new UnreadMessages(
                 count + 1,
-                isShown
-                        ? ImmutableList.<Example>builder()
-                                .addAll(examples)
-                                .add(message)
-                                .build()
-                        : examples,
+                isShown ? ImmutableList.copyOf(Iterables.concat(examples, List.of(message))) : examples,
                 advice.or(() -> itsAdvice));
     }
 

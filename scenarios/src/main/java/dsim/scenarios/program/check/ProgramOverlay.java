@@ -1,6 +1,7 @@
 package dsim.scenarios.program.check;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableIntArray;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.MetricDefinition;
@@ -73,10 +74,7 @@ public final class ProgramOverlay extends OverlayGraph implements StateSink {
                     : Emphasis.PROBLEM.of(
                             "The overlay is empty, because no peer is running at the end. Choose a 'stop.at' at"
                                     + " which the peers run.");
-            return ImmutableList.<Section>builder()
-                    .add(answer)
-                    .addAll(OverlayPictures.of(overlay))
-                    .build();
+            return ImmutableList.copyOf(Iterables.concat(ImmutableList.of(answer), OverlayPictures.of(overlay)));
         }
     }
 

@@ -2,6 +2,7 @@ package dsim.scenarios.program.jvm;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import java.nio.file.Path;
 
 /**
@@ -24,9 +25,6 @@ record BuiltProgram(String key, ClassPath given, Path compiled, String main, Imm
 
     /** The directories and jars in which classes and resources are looked up, in that order. */
     ImmutableList<Path> classPath() {
-        return ImmutableList.<Path>builder()
-                .add(compiled)
-                .addAll(given.entries())
-                .build();
+        return ImmutableList.copyOf(Iterables.concat(ImmutableList.of(compiled), given.entries()));
     }
 }

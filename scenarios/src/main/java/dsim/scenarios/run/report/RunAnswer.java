@@ -266,10 +266,7 @@ final class RunAnswer {
         return Answer.in(List.of(
                 ofCommand,
                 new Answer(
-                        ImmutableList.<String>builder()
-                                .addAll(ClaimSentences.of(result))
-                                .addAll(failures())
-                                .build(),
+                        ImmutableList.copyOf(Iterables.concat(ClaimSentences.of(result), failures())),
                         ImmutableList.of())));
     }
 

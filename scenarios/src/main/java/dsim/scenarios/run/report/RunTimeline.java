@@ -2,6 +2,7 @@ package dsim.scenarios.run.report;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.document.ArrowDiagram.Arrow;
 import dsim.scenarios.run.NodeSpan;
@@ -107,10 +108,7 @@ public final class RunTimeline implements TraceSink {
 
     /** The periods in which nodes were down or paused, sorted by end; open periods are last. */
     ImmutableList<NodeSpan> spans() {
-        return ImmutableList.<NodeSpan>builder()
-                .addAll(spans)
-                .addAll(open.values())
-                .build();
+        return ImmutableList.copyOf(Iterables.concat(spans, open.values()));
     }
 
     /** The messages in the order of sending; none if they are too many for a figure. */

@@ -1,6 +1,7 @@
 package dsim.scenarios.show.diagram;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.algorithm.SharedAggregates;
 import dsim.check.Condition;
 import dsim.check.Verdict;
@@ -57,10 +58,7 @@ final class FailureOnset {
                     .flatMap(algorithm -> scenario.deployment(algorithm).groups().stream())
                     .toList());
             condition = check.condition(scenario.deployment(check.algorithm()), shared);
-            sinks = ImmutableList.<TraceSink>builder()
-                    .addAll(shared.all())
-                    .add(condition)
-                    .build();
+            sinks = ImmutableList.copyOf(Iterables.concat(shared.all(), ImmutableList.of(condition)));
         }
 
         /** Replays the events up to a failure, unless an earlier call has done so, and returns the onset. */
