@@ -38,38 +38,26 @@ public final class ValueTypes {
     /**
      * Durations such as {@code 250ms}, {@code 1.5s}, {@code 2min}: not negative, whole nanoseconds, up to 292 years.
      */
-    public static final Scalar<Duration> DURATION = new Scalar<>(
-            Quantity.DURATION.name(),
-            Json.text(Quantity.DURATION.pattern(false)),
-            text -> Duration.ofNanos(Quantity.DURATION.parse(text, false)));
+    public static final Scalar<Duration> DURATION = duration(Quantity.DURATION, /* mayBeNegative= */ false);
 
     /** A duration for which a number without a unit probably means milliseconds. */
-    public static final Scalar<Duration> LATENCY = new Scalar<>(
-            Quantity.LATENCY.name(),
-            Json.text(Quantity.LATENCY.pattern(false)),
-            text -> Duration.ofNanos(Quantity.LATENCY.parse(text, false)));
+    public static final Scalar<Duration> LATENCY = duration(Quantity.LATENCY, /* mayBeNegative= */ false);
 
     /** Durations that may be negative, such as {@code -50ms}. */
-    public static final Scalar<Duration> SIGNED_DURATION = new Scalar<>(
-            Quantity.DURATION.name(),
-            Json.text(Quantity.DURATION.pattern(true)),
-            text -> Duration.ofNanos(Quantity.DURATION.parse(text, true)));
+    public static final Scalar<Duration> SIGNED_DURATION = duration(Quantity.DURATION, /* mayBeNegative= */ true);
 
     /** Ratios from 0 to 1, such as {@code 1%}, {@code 0.1%}, {@code 1/1000}. */
     public static final Scalar<Double> RATIO =
             new Scalar<>("a ratio such as 1%", Json.text("[0-9]+(\\.[0-9]+)?%|[0-9]+/[0-9]+"), ValueTypes::ratio);
 
     /** Sizes in bytes, such as {@code 512B}, {@code 256KiB}. */
-    public static final Scalar<Long> SIZE = new Scalar<>(
-            Quantity.SIZE.name(), Json.text(Quantity.SIZE.pattern(false)), text -> Quantity.SIZE.parse(text, false));
+    public static final Scalar<Long> SIZE = amount(Quantity.SIZE, /* mayBeNegative= */ false);
 
     /** Data rates in bits per second, such as {@code 10Mbit/s}. */
-    public static final Scalar<Long> RATE = new Scalar<>(
-            Quantity.RATE.name(), Json.text(Quantity.RATE.pattern(false)), text -> Quantity.RATE.parse(text, false));
+    public static final Scalar<Long> RATE = amount(Quantity.RATE, /* mayBeNegative= */ false);
 
     /** Clock drifts in parts per billion, such as {@code -20ppm}. */
-    public static final Scalar<Long> DRIFT = new Scalar<>(
-            Quantity.DRIFT.name(), Json.text(Quantity.DRIFT.pattern(true)), text -> Quantity.DRIFT.parse(text, true));
+    public static final Scalar<Long> DRIFT = amount(Quantity.DRIFT, /* mayBeNegative= */ true);
 
     /** Seeds, such as {@code 42}, {@code 0x2a}, {@code su:1234567}. */
     public static final Scalar<Seed> SEED = new Scalar<>(
@@ -200,6 +188,15 @@ public final class ValueTypes {
 
     public static <T> ValueType<Optional<T>> maybe(ValueType<T> kind) {
         return new OptionalType<>(kind, "");
+    }
+
+    private static Scalar<Long> amount(Quantity kind, boolean mayBeNegative) {
+        return new Scalar<>(
+                kind.name(), Json.text(kind.pattern(mayBeNegative)), text -> kind.parse(text, mayBeNegative));
+    }
+
+    private static Scalar<Duration> duration(Quantity kind, boolean mayBeNegative) {
+        return amount(kind, mayBeNegative).map(kind.name(), Duration::ofNanos);
     }
 
     private static double ratio(String text) {

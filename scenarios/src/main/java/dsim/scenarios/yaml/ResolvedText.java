@@ -102,9 +102,8 @@ public final class ResolvedText {
     }
 
     private void item(Tree item, String indent) {
-        if (indent.length() + 2 + FlowText.of(item).length() <= widthMax) {
-            line(indent + "- " + FlowText.of(item), item.place());
-        } else if (item instanceof Tree.Mapping mapping && !mapping.entries().isEmpty()) {
+        boolean fits = indent.length() + 2 + FlowText.of(item).length() <= widthMax;
+        if (!fits && item instanceof Tree.Mapping mapping && !mapping.entries().isEmpty()) {
             mapping(mapping, indent + "- ", indent + INDENT);
         } else {
             line(indent + "- " + FlowText.of(item), item.place());

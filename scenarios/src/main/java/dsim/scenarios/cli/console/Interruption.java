@@ -8,6 +8,7 @@ import dsim.scenarios.run.RunStoppedException;
 import dsim.scenarios.run.trail.TrailRecorder;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceEvent.Kind;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -67,6 +68,13 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
     /** Whether Ctrl-C was pressed. */
     public boolean isWanted() {
         return isWanted;
+    }
+
+    /** Throws a {@link CancellationException} if the user has interrupted the command. */
+    public void cancelIfWanted() {
+        if (isWanted) {
+            throw new CancellationException("interrupted");
+        }
     }
 
     @Override

@@ -21,7 +21,6 @@ import dsim.scenarios.workspace.UsageException;
 import dsim.trace.TraceSink;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,9 +87,7 @@ final class MeasuredElection {
             RunResult result = ScenarioRun.judge(
                     scenario,
                     FluentIterable.from(listeners).append(interruption).toArray(TraceSink.class));
-            if (interruption.isWanted()) {
-                throw new CancellationException();
-            }
+            interruption.cancelIfWanted();
             return result;
         };
         return new CostStudy(console, request, resolver.prepare(request).scenario(), simulator)
