@@ -62,12 +62,7 @@ public final class DiagnosticFormatter {
                         columnWidth, String.valueOf(each.place().column()).length());
             }
         }
-        StringBuilder text = new StringBuilder();
-        text.append(Excerpt.printable(name))
-                .append(": ")
-                .append(all.size())
-                .append(' ')
-                .append(noun);
+        StringBuilder text = new StringBuilder(Excerpt.printable(name) + ": " + all.size() + " " + noun);
         text.append(all.size() == 1 ? "\n\n" : "s\n\n");
         for (Diagnostic each : shown) {
             String where = isInFile(each)

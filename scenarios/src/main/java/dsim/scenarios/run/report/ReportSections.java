@@ -94,10 +94,7 @@ final class ReportSections {
 
     /** The tables of the report that its short answer shows too, in full or in part. */
     private static List<Section> tablesOfAnswer(List<Section> own) {
-        List<Table> shown = Answer.in(own).evidence().stream()
-                .filter(Table.class::isInstance)
-                .map(Table.class::cast)
-                .toList();
+        List<Table> shown = ImmutableList.copyOf(Iterables.filter(Answer.in(own).evidence(), Table.class));
         return own.stream()
                 .filter(section -> section instanceof Table table
                         && shown.stream()
