@@ -56,16 +56,7 @@ final class Hold implements Workload.Execution {
         };
     }
 
-    private static final class Pending implements Comparable<Pending> {
-        private final long time;
-        private final long tie;
-        private final Object payload;
-
-        private Pending(long time, long tie, Object payload) {
-            this.time = time;
-            this.tie = tie;
-            this.payload = payload;
-        }
+    private record Pending(long time, long tie, Object payload) implements Comparable<Pending> {
 
         @Override
         public int compareTo(Pending other) {

@@ -103,20 +103,9 @@ final class Phold {
         return world::runUntil;
     }
 
-    private static final class Peer implements MinimalSimulator.Node {
-        private final MinimalSimulator world;
-        private final Peer[] all;
-        private final int index;
-        private final Rng chance;
-        private final SteppedExecution.Counter delivered;
-
-        private Peer(MinimalSimulator world, Peer[] all, int index, Rng chance, SteppedExecution.Counter delivered) {
-            this.world = world;
-            this.all = all;
-            this.index = index;
-            this.chance = chance;
-            this.delivered = delivered;
-        }
+    @SuppressWarnings("ArrayRecordComponent") // peers are never compared
+    private record Peer(MinimalSimulator world, Peer[] all, int index, Rng chance, SteppedExecution.Counter delivered)
+            implements MinimalSimulator.Node {
 
         private void start() {
             for (int i = 0; i < IN_FLIGHT; i++) {
