@@ -25,7 +25,6 @@ public record Overrides(
     /** The environment variable for the seed. */
     public static final String SEED_VARIABLE = "DSIM_SEED";
 
-    /** No overrides. */
     public static Overrides none() {
         return new Overrides(ImmutableList.of(), Optional.empty(), ImmutableMap.of(), false);
     }

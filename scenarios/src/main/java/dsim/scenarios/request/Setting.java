@@ -15,7 +15,6 @@ import java.util.List;
  */
 public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableList<String> values) {
 
-    /** The setting of one value. */
     public static Setting of(Edit.Given given, String path, String value) {
         return new Setting(given, ImmutableList.of(path), ImmutableList.of(value));
     }

@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 /** A text with values of a scenario: a file, an option, a variable. */
 public final class Source {
 
-    /** The kinds of sources. */
     public enum Kind {
         /** A scenario file, or one that it includes. */
         FILE,

@@ -14,7 +14,6 @@ import java.util.Optional;
 /** A difference from the base run. It is an ordinary fault, so that a scenario file can contain it. */
 public sealed interface Deviation {
 
-    /** The kinds of deviations. */
     enum Kind {
         /** A message has the longest latency of its link. */
         LATE,

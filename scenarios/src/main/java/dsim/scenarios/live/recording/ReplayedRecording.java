@@ -107,7 +107,6 @@ public record ReplayedRecording(
         return Replayer.scenario(recording, registry, Replayer.known(recording.addresses()));
     }
 
-    /** Replays one recording. */
     private static final class Replayer {
 
         private final RecordLines lines;
