@@ -23,8 +23,10 @@ import java.util.stream.Stream;
 /**
  * The directory with the record of one run: {@code run.json}, and optionally {@code events.jsonl}. Files are written
  * atomically.
+ *
+ * @param directory the directory, which need not exist
  */
-public final class RecordFolder {
+public record RecordFolder(Path directory) {
 
     /** The file name of the record. */
     public static final String RUN = "run.json";
@@ -41,13 +43,6 @@ public final class RecordFolder {
 
     private static final AtomicLong HALVES = new AtomicLong();
 
-    private final Path directory;
-
-    /** A record in a directory, which need not exist. */
-    public RecordFolder(Path directory) {
-        this.directory = directory;
-    }
-
     /**
      * The first of {@code name}, {@code name-2}, {@code name-3}, ... that is free or already holds the same record.
      *
@@ -59,10 +54,6 @@ public final class RecordFolder {
             folder = new RecordFolder(parent.resolve(name + "-" + number));
         }
         return folder;
-    }
-
-    public Path directory() {
-        return directory;
     }
 
     /**
