@@ -31,16 +31,12 @@ final class Sif {
     static boolean mayBeRelation(List<TableRow> rows, int column) {
         List<TableRow> triples =
                 rows.stream().filter(row -> row.width() > column + 1).toList();
-        ImmutableSet<String> before = values(triples, column - 1);
-        ImmutableSet<String> words = values(triples, column);
-        ImmutableSet<String> after = values(triples, column + 1);
+        ImmutableSet<String> before = TableRow.distinct(triples, column - 1);
+        ImmutableSet<String> words = TableRow.distinct(triples, column);
+        ImmutableSet<String> after = TableRow.distinct(triples, column + 1);
         return words.size() < after.size()
                 && words.stream().noneMatch(Cells::isNumber)
                 && Collections.disjoint(words, Sets.union(before, after))
                 && (!Collections.disjoint(before, after) || after.stream().allMatch(cell -> cell.matches("\\p{L}.*")));
-    }
-
-    private static ImmutableSet<String> values(List<TableRow> rows, int column) {
-        return rows.stream().map(row -> row.cell(column)).collect(ImmutableSet.toImmutableSet());
     }
 }

@@ -1,6 +1,7 @@
 package dsim.reports.table;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,12 +50,12 @@ public record TableRow(int line, ImmutableList<String> cells) {
 
     /** Whether the first cells of some rows are distinct whole numbers, as in a selection of numbered rows. */
     public static boolean areIndexed(List<TableRow> rows) {
-        return rows.stream()
-                        .map(row -> row.cell(0))
-                        .filter(Cells::isDigits)
-                        .distinct()
-                        .count()
-                == rows.size();
+        return distinct(rows, 0).stream().filter(Cells::isDigits).count() == rows.size();
+    }
+
+    /** The different cells that some rows have in a column. */
+    public static ImmutableSet<String> distinct(List<TableRow> rows, int column) {
+        return rows.stream().map(row -> row.cell(column)).collect(ImmutableSet.toImmutableSet());
     }
 
     /** The most frequent number of cells in a row. In a tie, the later row decides. */

@@ -87,9 +87,7 @@ public final class FirstContact implements TraceSink {
 
     private String advice(Outage last) {
         return last instanceof Outage.Disconnection lost
-                        && lost.cause()
-                                .filter(it -> it.kind() == DisconnectCause.Kind.NO_WEBSOCKET)
-                                .isPresent()
+                        && lost.isDueTo(DisconnectCause.Kind.NO_WEBSOCKET)
                         && last.pause().isZero()
                 ? config.title() + "'s usual path is "
                         + config.exchange().orElseThrow().usualPath()

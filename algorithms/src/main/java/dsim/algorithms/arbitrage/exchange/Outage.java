@@ -55,22 +55,21 @@ public sealed interface Outage {
 
         @Override
         public Duration pause() {
-            return cause.map(it -> it.kind() == DisconnectCause.Kind.TOO_MANY_REQUESTS
-                                    && it.retryAfter().isZero()
-                            ? BAN
-                            : it.retryAfter())
-                    .orElse(Duration.ZERO);
+            Duration named = cause.map(DisconnectCause::retryAfter).orElse(Duration.ZERO);
+            return named.isZero() && isDueTo(DisconnectCause.Kind.TOO_MANY_REQUESTS) ? BAN : named;
         }
 
         @Override
         public boolean isTransient() {
-            boolean isServerError = cause.filter(it -> it.kind() == DisconnectCause.Kind.SERVER_ERROR)
-                    .isPresent();
             return reason == DisconnectReason.CLOSED
                     || reason == DisconnectReason.RESET
-                    || cause.filter(it -> it.kind() == DisconnectCause.Kind.HANDSHAKE_CUT)
-                            .isPresent()
-                    || (isServerError && pause().compareTo(ExchangeSession.BACK_OFF_MAX) <= 0);
+                    || isDueTo(DisconnectCause.Kind.HANDSHAKE_CUT)
+                    || (isDueTo(DisconnectCause.Kind.SERVER_ERROR)
+                            && pause().compareTo(ExchangeSession.BACK_OFF_MAX) <= 0);
+        }
+
+        boolean isDueTo(DisconnectCause.Kind kind) {
+            return cause.isPresent() && cause.get().kind() == kind;
         }
     }
 

@@ -72,12 +72,11 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
         return switch (event.kind()) {
             case SEND ->
                 word(event.subject())
-                        .map(word -> name(event.node())
-                                + (word.equals(ElectionCost.OK) ? " answers " : " sends ")
-                                + word + " to " + name(event.peer()));
+                        .map(word -> process + (word.equals(ElectionCost.OK) ? " answers " : " sends ") + word + " to "
+                                + name(event.peer()));
             case DROP ->
                 word(event.subject())
-                        .map(word -> word + " from " + name(event.node()) + " to " + name(event.peer()) + " is lost: "
+                        .map(word -> word + " from " + process + " to " + name(event.peer()) + " is lost: "
                                 + event.reason());
             case CRASH ->
                 Optional.of(process + " "

@@ -27,10 +27,13 @@ public final class GossipNarration {
     /** Adds the sentences about every gossip network. */
     public static Sentences describe(Sentences sentences) {
         return sentences
-                .on(Registered.class, (node, registered) -> node + " registers " + name(registered.peer()))
+                .on(
+                        Registered.class,
+                        (node, registered) ->
+                                node + " registers " + registered.peer().name())
                 .on(
                         Removed.class,
-                        (node, removed) -> node + " removes " + name(removed.peer()) + ", which was reported dead")
+                        (node, removed) -> node + " removes " + removed.peer().name() + ", which was reported dead")
                 .on(
                         ListReported.class,
                         (node, report) -> node + " lists "
@@ -45,7 +48,7 @@ public final class GossipNarration {
                 .on(NeighboursAdded.class, (node, added) -> node + " is connected to " + names(added.neighbours()))
                 .on(
                         DeclaredDead.class,
-                        (node, dead) -> node + " declares " + name(dead.neighbour()) + " dead and informs its seeds")
+                        (node, dead) -> node + " declares " + dead.neighbour().name() + " dead and informs its seeds")
                 .on(
                         Originated.class,
                         (node, originated) -> node + " originates message "
@@ -54,15 +57,11 @@ public final class GossipNarration {
                         Delivered.class,
                         (node, delivered) -> node + " receives message "
                                 + delivered.rumour().number() + " of "
-                                + name(delivered.rumour().origin()) + " over "
+                                + delivered.rumour().origin().name() + " over "
                                 + Numbers.counted(delivered.hops(), "link"));
     }
 
     private static String names(ImmutableList<PeerId> peers) {
-        return WordList.abridged(Lists.transform(peers, GossipNarration::name), NAMED);
-    }
-
-    private static String name(PeerId peer) {
-        return peer.address().name();
+        return WordList.abridged(Lists.transform(peers, PeerId::name), NAMED);
     }
 }

@@ -67,7 +67,7 @@ final class CalendarTime {
         return Optional.of((minutes * 60 + number(time, 3)) * 1_000_000 + Long.parseLong(fraction.substring(0, 6)));
     }
 
-    private static int number(Matcher matcher, int group) {
+    static int number(Matcher matcher, int group) {
         String digits = matcher.group(group);
         return digits == null ? 0 : Integer.parseInt(digits);
     }

@@ -54,7 +54,7 @@ final class DoubtfulColumns {
         }
         for (int date : dates) {
             if (NumericDates.isNamed(table, date)
-                    && rows.stream().map(row -> row.cell(date)).distinct().count() > 1) {
+                    && TableRow.distinct(rows, date).size() > 1) {
                 throw mistake(
                         table,
                         time,

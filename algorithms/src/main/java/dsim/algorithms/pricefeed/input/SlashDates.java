@@ -1,5 +1,7 @@
 package dsim.algorithms.pricefeed.input;
 
+import static dsim.algorithms.pricefeed.input.CalendarTime.number;
+
 import dsim.reports.table.Cells;
 import dsim.reports.table.DelimitedTable;
 import dsim.reports.table.TableRow;
@@ -39,10 +41,6 @@ final class SlashDates {
             }
         }
         return Optional.empty();
-    }
-
-    private static int number(Matcher date, int group) {
-        return Integer.parseInt(date.group(group));
     }
 
     /** The cell of a row with the year first, as {@link CalendarTime} reads it. */

@@ -86,10 +86,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
 
     /** The number of nodes that need the file. */
     public int downloaders() {
-        return parties.stream()
-                .filter(party -> !party.hasFile())
-                .mapToInt(party -> party.nodes().size())
-                .sum();
+        return nodes(party -> !party.hasFile()).size();
     }
 
     /** The total upload bandwidth of the nodes that have the file at the start. */
