@@ -5,6 +5,7 @@ import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
@@ -118,12 +119,7 @@ public final class ChangRobertsTheory {
         int n = run.nodes().size();
         return () -> {
             ImmutableList<String> exact = history.statements(n, election -> predict(run.nodes(), election));
-            return exact.isEmpty()
-                    ? exact
-                    : ImmutableList.<String>builder()
-                            .addAll(exact)
-                            .add(otherPlacements(n))
-                            .build();
+            return exact.isEmpty() ? exact : ImmutableList.copyOf(Iterables.concat(exact, List.of(otherPlacements(n))));
         };
     }
 

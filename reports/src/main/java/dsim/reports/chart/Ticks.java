@@ -160,12 +160,9 @@ record Ticks(boolean isLog, double low, double high, ImmutableList<Tick> labelle
             }
         }
         if (ticks.size() < 3) {
-            ticks.clear();
-            for (Tick tick : linear(low, high).labelled()) {
-                if (tick.value() >= low && tick.value() <= high) {
-                    ticks.add(tick);
-                }
-            }
+            ticks = linear(low, high).labelled().stream()
+                    .filter(tick -> tick.value() >= low && tick.value() <= high)
+                    .toList();
         }
         return new Ticks(true, low, high, ImmutableList.copyOf(ticks), ImmutableList.of());
     }

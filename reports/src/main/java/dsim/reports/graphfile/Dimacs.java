@@ -3,6 +3,7 @@ package dsim.reports.graphfile;
 import dsim.reports.table.TableException;
 import java.io.LineNumberReader;
 import java.io.StringReader;
+import java.util.stream.Collectors;
 import org.jgrapht.nio.ImportException;
 import org.jgrapht.nio.dimacs.DIMACSEventDrivenImporter;
 
@@ -13,12 +14,8 @@ final class Dimacs {
 
     /** The importer skips indented lines, and the edges without a letter that the PACE challenges have. */
     static void read(String text, DegreeCounter graph) {
-        StringBuilder plain = new StringBuilder();
-        text.lines()
-                .map(String::strip)
-                .map(Dimacs::plainLine)
-                .forEach(line -> plain.append(line).append('\n'));
-        graph.directed(plain.indexOf("\na ") >= 0);
+        String plain = text.lines().map(line -> plainLine(line.strip()) + "\n").collect(Collectors.joining());
+        graph.directed(plain.contains("\na "));
         LineNumberReader lines = new LineNumberReader(new StringReader(plain + "end"));
         DIMACSEventDrivenImporter importer =
                 new DIMACSEventDrivenImporter().zeroBasedNumbering(false).renumberVertices(false);

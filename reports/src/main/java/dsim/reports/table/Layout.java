@@ -1,6 +1,7 @@
 package dsim.reports.table;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,10 +51,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
                 && names.width() == width) {
             return new Layout(separator, index, Optional.empty(), rows.subList(index, rows.size()));
         } else if (names.cells().size() == width - 1 && haveRowNames(text, separator, names, data, kind)) {
-            ImmutableList<String> shifted = ImmutableList.<String>builder()
-                    .add("")
-                    .addAll(names.cells())
-                    .build();
+            ImmutableList<String> shifted = ImmutableList.copyOf(Iterables.concat(List.of(""), names.cells()));
             return new Layout(separator, index, Optional.of(new TableRow(names.line(), shifted)), below);
         }
         boolean isTitle = separator == Separator.BLANKS ? names.width() != width : names.width() == 1 && width > 1;

@@ -2,6 +2,7 @@ package dsim.algorithms.arbitrage.exchange;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
@@ -136,10 +137,7 @@ abstract class ExchangeCodec implements Codec<FeedMessage> {
 
     /** The objects in an array. */
     static List<JsonObject> objects(JsonObject json, String field) {
-        return json.getArray(field, new JsonArray()).stream()
-                .filter(JsonObject.class::isInstance)
-                .map(JsonObject.class::cast)
-                .toList();
+        return ImmutableList.copyOf(Iterables.filter(json.getArray(field, new JsonArray()), JsonObject.class));
     }
 
     /** The exchange's own words, shortened, and with only printable ASCII characters. */

@@ -1,6 +1,7 @@
 package dsim.algorithms.pricefeed.input;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dsim.algorithms.pricefeed.market.Offer;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.reports.table.Cells;
@@ -136,11 +137,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
 
     /** All columns that are read. */
     ImmutableList<Integer> used() {
-        return ImmutableList.<Integer>builder()
-                .addAll(units.stream().toList())
-                .addAll(prices)
-                .addAll(sizes)
-                .build();
+        return ImmutableList.copyOf(Iterables.concat(units.stream().toList(), prices, sizes));
     }
 
     /** The bid or the ask of a row. */
@@ -159,7 +156,6 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
         return prices.stream().anyMatch(column -> cells.number(row, column).equals(Optional.of(0.0)));
     }
 
-    /** The number of units of a row. */
     long units(DelimitedTable table, TableRow row) {
         if (units.isEmpty()) {
             return 1;

@@ -90,9 +90,7 @@ public record FeedWire(boolean isFeed, Optional<Layout> layout) implements Trans
     }
 
     private static byte[] host(String host) {
-        InetAddress address = InetAddresses.isInetAddress(host)
-                ? InetAddresses.forString(host)
-                : InetAddresses.forString(Subscribe.SENDER);
+        InetAddress address = InetAddresses.forString(InetAddresses.isInetAddress(host) ? host : Subscribe.SENDER);
         if (!(address instanceof Inet4Address)) {
             throw new IllegalArgumentException("a price feed supports IPv4 subscribers only, not " + host);
         }
@@ -131,15 +129,10 @@ public record FeedWire(boolean isFeed, Optional<Layout> layout) implements Trans
 
     private static Quotes quotes(ByteBuffer in, Layout layout) {
         ImmutableList.Builder<Quote> quotes = ImmutableList.builder();
-        int malformed = 0;
         for (int at = in.position(); at < in.limit(); at += Layout.RECORD) {
-            Optional<Quote> quote = layout.read(in, at);
-            if (quote.isPresent()) {
-                quotes.add(quote.get());
-            } else {
-                malformed++;
-            }
+            layout.read(in, at).ifPresent(quotes::add);
         }
-        return new Quotes(quotes.build(), malformed);
+        ImmutableList<Quote> valid = quotes.build();
+        return new Quotes(valid, in.remaining() / Layout.RECORD - valid.size());
     }
 }
