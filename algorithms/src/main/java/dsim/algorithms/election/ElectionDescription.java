@@ -79,12 +79,12 @@ public final class ElectionDescription {
                 .check(
                         "two-leaders",
                         "two live nodes lead at once. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.twoLeaders(shared.of(Leadership.OF_RUN)),
+                        (run, shared) -> ElectionChecks.leadersAtLeast(2, shared.of(Leadership.OF_RUN)),
                         Trait.TEMPORARY)
                 .check(
                         "has-leader",
                         "a live node leads, whether or not the others know it. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.hasLeader(shared.of(Leadership.OF_RUN)),
+                        (run, shared) -> ElectionChecks.leadersAtLeast(1, shared.of(Leadership.OF_RUN)),
                         Trait.GIVES_WAY)
                 .localResult(LeaderResult::new)
                 .appearances(run -> new ElectionAppearances())

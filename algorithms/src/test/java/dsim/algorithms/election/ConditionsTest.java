@@ -152,7 +152,7 @@ class ConditionsTest {
     class TwoLeadersTest {
 
         private final Leadership leadership = new Leadership();
-        private final Condition condition = ElectionChecks.twoLeaders(leadership);
+        private final Condition condition = ElectionChecks.leadersAtLeast(2, leadership);
         private final Story story =
                 new Story(leadership, condition).joins(p(1), ONE).joins(p(2), TWO);
 

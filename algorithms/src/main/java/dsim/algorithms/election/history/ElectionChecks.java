@@ -108,17 +108,11 @@ public final class ElectionChecks {
                         new Objection(leadership.status(leaders.get(1)), Optional.of(leadership.name(leaders.get(0)))));
     }
 
-    /** {@code has-leader}: a live node leads, whether or not the others know it. */
-    public static Condition hasLeader(Leadership state) {
-        return leadersAtLeast(1, state);
-    }
-
-    /** {@code two-leaders}: two live nodes lead at once; meant for {@code sometimes} where a network is partitioned. */
-    public static Condition twoLeaders(Leadership state) {
-        return leadersAtLeast(2, state);
-    }
-
-    private static Condition leadersAtLeast(int count, Leadership state) {
+    /**
+     * {@code has-leader} and {@code two-leaders}: so many live nodes lead at once, whether or not the others know it.
+     * The check for two leaders is meant for {@code sometimes} where a network is partitioned.
+     */
+    public static Condition leadersAtLeast(int count, Leadership state) {
         return Condition.reading(
                         state,
                         leadership -> leadership.holders().size() >= count,

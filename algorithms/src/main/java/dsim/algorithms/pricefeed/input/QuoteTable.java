@@ -38,7 +38,7 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
                     "XML and JSON are not supported: save the rates as CSV with the columns " + COLUMNS);
         }
         try {
-            return readAsWritten(text);
+            return CurrencyColumns.read(RateSquare.withHeader(text)).orElseGet(() -> QuoteRows.read(text, true));
         } catch (IllegalArgumentException asWritten) {
             try {
                 return CurrencyColumns.read(RateSquare.withHeader(withCapitals(text, line -> true)))
@@ -70,9 +70,5 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
             }
         }
         return changed.toString();
-    }
-
-    private static QuoteTable readAsWritten(String text) {
-        return CurrencyColumns.read(RateSquare.withHeader(text)).orElseGet(() -> QuoteRows.read(text, true));
     }
 }
