@@ -27,7 +27,7 @@ import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.protocol.ElectionOptions;
-import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.Electorates;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.algorithms.election.protocol.Member;
@@ -501,7 +501,7 @@ class BullyElectionTest {
 
     private static List<Address> askedBy(Address who, IdOrder order, List<Member> members) {
         RecordingContext<BullyMessage, Timer> alone = new RecordingContext<>(who);
-        BullyElection.factory(Electorate.of(order, members), config(InitialLeader.NONE))
+        BullyElection.factory(Electorates.of(order, members), config(InitialLeader.NONE))
                 .create(alone)
                 .onStart();
         return alone.take(Sent.class).stream()

@@ -12,6 +12,7 @@ import dsim.algorithms.bully.BullyMessage.StartElection;
 import dsim.algorithms.election.SmallWorld;
 import dsim.algorithms.election.SmallWorld.Refusal;
 import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.Electorates;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.algorithms.election.protocol.Member;
@@ -84,7 +85,7 @@ class BullyNarrationTest {
 
     @Test
     void fitsAHundredColumnsWithTheLongestIds() {
-        Electorate longest = Electorate.of(
+        Electorate longest = Electorates.of(
                 IdOrder.LARGEST,
                 List.of(
                         new Member(new ProcessId(366, 9999997), p(1)),

@@ -15,6 +15,7 @@ import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.Electorates;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.algorithms.election.protocol.Member;
@@ -139,7 +140,7 @@ class ChangRobertsElectionTest {
 
     @Test
     void forwardsTheSmallerIdWhereTheSmallestWins() {
-        Electorate mirror = Electorate.of(
+        Electorate mirror = Electorates.of(
                 IdOrder.SMALLEST, List.of(new Member(THREE, p(1)), new Member(ONE, p(2)), new Member(FIVE, p(3))));
         ChangRobertsElection smallest = new ChangRobertsElection(THREE, mirror, config(InitialLeader.HIGHEST), context);
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.common.collect.ImmutableList;
 import dsim.actor.Address;
 import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.Electorates;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.Member;
 import dsim.algorithms.election.protocol.ProcessId;
@@ -31,7 +32,7 @@ class ElectorateTest {
 
     @Test
     void sortsByDaysThenBySuId() {
-        Electorate largest = Electorate.of(IdOrder.LARGEST, List.of(OLD, TIED, YOUNG));
+        Electorate largest = Electorates.of(IdOrder.LARGEST, List.of(OLD, TIED, YOUNG));
 
         assertEquals(List.of(TIED, OLD), largest.above(YOUNG.id()));
         assertEquals(OLD, largest.highest());
@@ -40,7 +41,7 @@ class ElectorateTest {
 
     @Test
     void reversesTheOrderWhereTheSmallestWins() {
-        Electorate smallest = Electorate.of(IdOrder.SMALLEST, List.of(OLD, TIED, YOUNG));
+        Electorate smallest = Electorates.of(IdOrder.SMALLEST, List.of(OLD, TIED, YOUNG));
 
         assertEquals(List.of(TIED, YOUNG), smallest.above(OLD.id()));
         assertEquals(YOUNG, smallest.highest());
@@ -51,7 +52,7 @@ class ElectorateTest {
     @ParameterizedTest
     @EnumSource
     void findsTheMembersAboveAnyId(IdOrder order) {
-        Electorate evens = Electorate.of(
+        Electorate evens = Electorates.of(
                 order,
                 IntStream.rangeClosed(1, 6)
                         .mapToObj(k -> new Member(ProcessId.of(2 * k), p(k)))
@@ -71,7 +72,7 @@ class ElectorateTest {
 
     @Test
     void isARingInTheGivenOrder() {
-        Electorate ring = Electorate.of(IdOrder.LARGEST, List.of(OLD, TIED, YOUNG));
+        Electorate ring = Electorates.of(IdOrder.LARGEST, List.of(OLD, TIED, YOUNG));
 
         assertEquals(List.of(p(1), p(3), p(2)), addresses(ring.successors(TIED.id())));
         assertEquals(List.of(p(3), p(2), p(1)), addresses(ring.successors(YOUNG.id())));
@@ -93,9 +94,9 @@ class ElectorateTest {
         Member sameId = new Member(OLD.id(), p(9));
         Member sameAddress = new Member(ProcessId.of(1), OLD.address());
 
-        assertThrows(IllegalArgumentException.class, () -> Electorate.of(IdOrder.LARGEST, List.of()));
-        assertThrows(IllegalArgumentException.class, () -> Electorate.of(IdOrder.LARGEST, List.of(OLD, sameId)));
-        assertThrows(IllegalArgumentException.class, () -> Electorate.of(IdOrder.LARGEST, List.of(OLD, sameAddress)));
+        assertThrows(IllegalArgumentException.class, () -> Electorates.of(IdOrder.LARGEST, List.of()));
+        assertThrows(IllegalArgumentException.class, () -> Electorates.of(IdOrder.LARGEST, List.of(OLD, sameId)));
+        assertThrows(IllegalArgumentException.class, () -> Electorates.of(IdOrder.LARGEST, List.of(OLD, sameAddress)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dsim.actor.Address;
 import dsim.algorithm.GroupContext;
 import dsim.algorithms.election.protocol.ElectionOptions;
 import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.Electorates;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.Member;
 import dsim.algorithms.election.protocol.ProcessId;
@@ -41,7 +42,7 @@ public final class Processes {
 
     /** The first n processes: with the ids 1 to n, or n to 1 where the smallest wins. */
     public static Electorate electorate(IdOrder order, int n) {
-        return Electorate.of(
+        return Electorates.of(
                 order,
                 IntStream.rangeClosed(1, n)
                         .mapToObj(k -> new Member(ProcessId.of(order == IdOrder.LARGEST ? k : n + 1 - k), p(k)))
@@ -55,7 +56,7 @@ public final class Processes {
         for (int id : ids) {
             members.add(new Member(ProcessId.of(id), p(k++)));
         }
-        return Electorate.of(IdOrder.LARGEST, members.build());
+        return Electorates.of(IdOrder.LARGEST, members.build());
     }
 
     /** The processes 1 to n, each of which starts this many seconds after the beginning. */

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.algorithms.election.SmallWorld;
 import dsim.algorithms.election.SmallWorld.Refusal;
 import dsim.algorithms.election.protocol.Electorate;
+import dsim.algorithms.election.protocol.Electorates;
 import dsim.algorithms.election.protocol.IdOrder;
 import dsim.algorithms.election.protocol.InitialLeader;
 import dsim.algorithms.election.protocol.Member;
@@ -72,7 +73,7 @@ class RingNarrationTest {
 
     @Test
     void shortensLongListsToAHundredColumns() {
-        Electorate longest = Electorate.of(
+        Electorate longest = Electorates.of(
                 IdOrder.LARGEST,
                 IntStream.rangeClosed(1, 40)
                         .mapToObj(k -> new Member(new ProcessId(366, 9999900 + k), p(k)))

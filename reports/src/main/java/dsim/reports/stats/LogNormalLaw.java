@@ -37,9 +37,9 @@ public final class LogNormalLaw implements TailLaw {
     private static final double WEIGHT_5_OUTER = 0.23692688505618908;
 
     private final Scale scale;
-    private final double bound;
-    private final double slope;
-    private final double curvature;
+    final double bound;
+    final double slope;
+    final double curvature;
     private final double root;
     private final double logNorm;
 
@@ -47,7 +47,7 @@ public final class LogNormalLaw implements TailLaw {
      * @param slope the derivative of -ln(density) with respect to ln x at the bound; positive if curvature is 0
      * @param curvature 1/&sigma;², 0 or more
      */
-    private LogNormalLaw(Scale scale, double xMin, double slope, double curvature) {
+    LogNormalLaw(Scale scale, double xMin, double slope, double curvature) {
         this.scale = scale;
         this.bound = bound(scale, xMin);
         this.slope = slope;
@@ -56,15 +56,7 @@ public final class LogNormalLaw implements TailLaw {
         this.logNorm = curvature > 0 ? logMills(slope / root) - StrictMath.log(root) : -StrictMath.log(slope);
     }
 
-    /**
-     * The distribution truncated at xMin, whose logarithm has mean mu and standard deviation sigma before truncation.
-     */
-    static LogNormalLaw of(Scale scale, double mu, double sigma, double xMin) {
-        double curvature = 1 / (sigma * sigma);
-        return new LogNormalLaw(scale, xMin, (StrictMath.log(bound(scale, xMin)) - mu) * curvature, curvature);
-    }
-
-    private static double bound(Scale scale, double xMin) {
+    static double bound(Scale scale, double xMin) {
         return scale == Scale.DISCRETE ? xMin - 0.5 : xMin;
     }
 
@@ -220,16 +212,6 @@ public final class LogNormalLaw implements TailLaw {
             }
             return sum;
         }
-    }
-
-    /** The mean of ln x before truncation; minus infinity in the power-law limit. */
-    public double mu() {
-        return StrictMath.log(bound) - slope / curvature;
-    }
-
-    /** The standard deviation of ln x before truncation; infinite in the power-law limit. */
-    public double sigma() {
-        return 1 / root;
     }
 
     @Override

@@ -42,13 +42,13 @@ class LogNormalLawTest {
 
     private static void assertReferences(Scale scale, double[][] references) {
         for (double[] reference : references) {
-            LogNormalLaw law = LogNormalLaw.of(scale, reference[0], reference[1], reference[2]);
+            LogNormalLaw law = logNormal(scale, reference[0], reference[1], reference[2]);
 
             String where = scale + " " + Arrays.toString(reference);
             assertEquals(reference[4], law.logLikelihood(reference[3]), 2e-9, where);
             assertEquals(reference[5], law.survival(reference[3]), 1e-9 * reference[5], where);
-            assertEquals(reference[0], law.mu(), 1e-9, where);
-            assertEquals(reference[1], law.sigma(), 1e-9, where);
+            assertEquals(reference[0], mu(law), 1e-9, where);
+            assertEquals(reference[1], sigma(law), 1e-9, where);
         }
     }
 
@@ -72,7 +72,7 @@ class LogNormalLawTest {
     @Test
     void sumsToOne() {
         for (double[] law : new double[][] {{0, 1, 1}, {2, 0.5, 3}, {-13.6, 4.1, 2}, {1, 0.05, 1}}) {
-            LogNormalLaw logNormal = LogNormalLaw.of(Scale.DISCRETE, law[0], law[1], law[2]);
+            LogNormalLaw logNormal = logNormal(Scale.DISCRETE, law[0], law[1], law[2]);
 
             double sum = logNormal.survival(3000);
             for (double x = 2999; x >= law[2]; x--) {
@@ -89,8 +89,8 @@ class LogNormalLawTest {
 
         LogNormalLaw law = LogNormalLaw.fit(Scale.DISCRETE, Tail.of(tally, 5), 5);
 
-        assertEquals(2, law.mu(), 0.02);
-        assertEquals(0.7, law.sigma(), 0.01);
+        assertEquals(2, mu(law), 0.02);
+        assertEquals(0.7, sigma(law), 0.01);
     }
 
     /** Values above some hundred are taken together while the maximum is searched; it must not matter. */
@@ -104,10 +104,10 @@ class LogNormalLawTest {
 
         double atMaximum = tail.sum(law::logLikelihood);
         for (double[] step : new double[][] {{0.01, 0}, {-0.01, 0}, {0, 0.01}, {0, -0.01}}) {
-            LogNormalLaw other = LogNormalLaw.of(Scale.DISCRETE, law.mu() + step[0], law.sigma() + step[1], 50);
+            LogNormalLaw other = logNormal(Scale.DISCRETE, mu(law) + step[0], sigma(law) + step[1], 50);
             assertTrue(tail.sum(other::logLikelihood) < atMaximum, () -> "better at " + Arrays.toString(step));
         }
-        assertEquals(6, law.mu(), 0.1);
+        assertEquals(6, mu(law), 0.1);
     }
 
     @Test
@@ -122,9 +122,26 @@ class LogNormalLawTest {
             double best =
                     tail.sum(PowerLawFit.from(Scale.CONTINUOUS, tail.tally(), 1).law()::logLikelihood);
             assertTrue(tail.sum(law::logLikelihood) >= best - 1e-6, "seed " + seed);
-            atBorder += law.sigma() == Double.POSITIVE_INFINITY ? 1 : 0;
+            atBorder += sigma(law) == Double.POSITIVE_INFINITY ? 1 : 0;
         }
         // The likelihood rises or falls from the border with even chances.
         assertTrue(atBorder >= 4 && atBorder <= 16, atBorder + " of 20 at the border");
+    }
+
+    /** The law truncated at xMin, whose logarithm has mean mu and standard deviation sigma before truncation. */
+    private static LogNormalLaw logNormal(Scale scale, double mu, double sigma, double xMin) {
+        double curvature = 1 / (sigma * sigma);
+        return new LogNormalLaw(
+                scale, xMin, (StrictMath.log(LogNormalLaw.bound(scale, xMin)) - mu) * curvature, curvature);
+    }
+
+    /** The mean of ln x before truncation; minus infinity in the power-law limit. */
+    private static double mu(LogNormalLaw law) {
+        return StrictMath.log(law.bound) - law.slope / law.curvature;
+    }
+
+    /** The standard deviation of ln x before truncation; infinite in the power-law limit. */
+    private static double sigma(LogNormalLaw law) {
+        return 1 / StrictMath.sqrt(law.curvature);
     }
 }

@@ -207,7 +207,7 @@ class MeanIntervalTest {
 
     private static Optional<Interval> stopped(StopRule rule, Kind kind, double[] values) {
         int n = 2;
-        while (!rule.isEnough(Summary.of(Arrays.copyOf(values, n)), kind)) {
+        while (!StopRuleTest.isEnough(rule, Summary.of(Arrays.copyOf(values, n)), kind)) {
             n = Math.min(values.length, n + 1 + n / 5);
         }
         return MeanInterval.of(Summary.of(Arrays.copyOf(values, n)), kind).interval();
@@ -238,7 +238,7 @@ class MeanIntervalTest {
         Summary zeros = Summary.of(new double[200]);
 
         assertEquals(Optional.empty(), MeanInterval.of(zeros, Kind.AMOUNT).interval());
-        assertFalse(new StopRule(0.005, false, 1000).isEnough(zeros, MeanInterval.Kind.AMOUNT));
+        assertFalse(StopRuleTest.isEnough(new StopRule(0.005, false, 1000), zeros, MeanInterval.Kind.AMOUNT));
     }
 
     @Test

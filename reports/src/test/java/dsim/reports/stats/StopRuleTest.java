@@ -15,23 +15,24 @@ class StopRuleTest {
 
     @Test
     void stopsWhenTheIntervalIsNarrow() {
-        assertFalse(new StopRule(0.75, false, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
-        assertTrue(new StopRule(0.76, false, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
+        assertFalse(isEnough(new StopRule(0.75, false, 1000), Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
+        assertTrue(isEnough(new StopRule(0.76, false, 1000), Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
     }
 
     @Test
     void comparesRelativeWidthsWithTheMean() {
-        assertFalse(new StopRule(0.075, true, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
-        assertTrue(new StopRule(0.076, true, 1000).isEnough(Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
+        assertFalse(isEnough(new StopRule(0.075, true, 1000), Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
+        assertTrue(isEnough(new StopRule(0.076, true, 1000), Summary.of(RUNS), MeanInterval.Kind.AMOUNT));
     }
 
     @Test
     void limitsTheNumberOfRuns() {
         double[] wild = {0, 1e6, -1e6, 0, 1e6, -1e6, 3, 0, 0, 0, 0, 0};
 
-        assertFalse(new StopRule(1, false, 12).isEnough(Summary.of(new double[9]), MeanInterval.Kind.AMOUNT));
-        assertFalse(new StopRule(1, false, 12).isEnough(Summary.of(Arrays.copyOf(wild, 11)), MeanInterval.Kind.AMOUNT));
-        assertTrue(new StopRule(1, false, 12).isEnough(Summary.of(wild), MeanInterval.Kind.AMOUNT));
+        assertFalse(isEnough(new StopRule(1, false, 12), Summary.of(new double[9]), MeanInterval.Kind.AMOUNT));
+        assertFalse(
+                isEnough(new StopRule(1, false, 12), Summary.of(Arrays.copyOf(wild, 11)), MeanInterval.Kind.AMOUNT));
+        assertTrue(isEnough(new StopRule(1, false, 12), Summary.of(wild), MeanInterval.Kind.AMOUNT));
     }
 
     @Test
@@ -43,9 +44,14 @@ class StopRuleTest {
         do {
             runs[n] = rng.gaussian();
             n++;
-        } while (n < 2 || !rule.isEnough(Summary.of(Arrays.copyOf(runs, n)), MeanInterval.Kind.AMOUNT));
+        } while (n < 2 || !isEnough(rule, Summary.of(Arrays.copyOf(runs, n)), MeanInterval.Kind.AMOUNT));
 
         // (1.96 / 0.1)^2 = 384
         assertEquals(384, n, 80);
+    }
+
+    /** Whether a sweep stops after these values of a kind of metric. */
+    static boolean isEnough(StopRule rule, Summary runs, MeanInterval.Kind kind) {
+        return runs.n() >= rule.runsMax() || rule.isMetBy(MeanInterval.of(runs, kind));
     }
 }

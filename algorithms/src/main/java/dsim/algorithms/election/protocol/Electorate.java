@@ -37,7 +37,7 @@ public final class Electorate {
     private final Duration lastStart;
     private final ProcessId highestAtFirst;
 
-    private Electorate(
+    Electorate(
             IdOrder order,
             ImmutableList<Member> members,
             ImmutableMap<ProcessId, Duration> starts,
@@ -68,20 +68,6 @@ public final class Electorate {
             }
         }
         return sorted.isEmpty() ? Duration.ZERO : sorted.get(sorted.size() - 1);
-    }
-
-    /**
-     * An electorate.
-     *
-     * @param members in the order of the ring, for algorithms that use one; not empty, with distinct ids and addresses
-     * @throws IllegalArgumentException otherwise
-     */
-    public static Electorate of(IdOrder order, Iterable<Member> members) {
-        ImmutableList<Member> all = ImmutableList.copyOf(members);
-        if (all.isEmpty()) {
-            throw new IllegalArgumentException("an electorate needs at least one member");
-        }
-        return new Electorate(order, all, ImmutableMap.of(), Optional.empty());
     }
 
     /**
