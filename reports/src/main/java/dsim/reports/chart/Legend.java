@@ -11,7 +11,6 @@ final class Legend {
 
     private static final double ROW = 19;
 
-    /** Draws the symbols. */
     interface Symbol {
 
         /**

@@ -54,7 +54,6 @@ record Look(Colour colour, String dash, String outline) {
         area(svg, Svg.path("M", x, y, "L", baseX + dx, baseY + dy, "L", baseX - dx, baseY - dy, "z"), 1);
     }
 
-    /** Fills an area. */
     void area(Svg svg, String path, double opacity) {
         svg.element("path", "d", path, "fill", colour, "fill-opacity", opacity);
     }

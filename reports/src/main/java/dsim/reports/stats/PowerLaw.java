@@ -97,7 +97,6 @@ public final class PowerLaw implements TailLaw {
         return "power law";
     }
 
-    /** The scale of the values. */
     public Scale scale() {
         return scale;
     }

@@ -25,7 +25,6 @@ record Tail(Tally tally, int from) {
         return tally.distinct() - from;
     }
 
-    /** The mean of a function of the values. */
     double mean(DoubleUnaryOperator function) {
         return sum(function) / n();
     }

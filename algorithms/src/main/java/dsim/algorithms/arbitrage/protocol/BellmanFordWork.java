@@ -33,7 +33,6 @@ public record BellmanFordWork(
         }
     }
 
-    /** The distances after a round. */
     public record Round(int number, ImmutableList<Double> distances) {}
 
     @Override

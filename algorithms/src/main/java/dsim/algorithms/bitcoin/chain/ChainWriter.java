@@ -61,12 +61,10 @@ public final class ChainWriter {
         return this;
     }
 
-    /** All bytes of the sink. */
     public byte[] toByteArray() {
         return out.toByteArray();
     }
 
-    /** All bytes of the sink. */
     public ByteString toByteString() {
         return ByteString.of(out.toByteArray());
     }

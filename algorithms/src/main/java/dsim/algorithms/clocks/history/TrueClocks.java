@@ -24,7 +24,6 @@ import java.util.function.ToDoubleFunction;
 /** How far each clock is ahead of true time, as an observer sees it who knows the true time. */
 public final class TrueClocks {
 
-    /** The order of nodes in the scenario. */
     public static final Comparator<Address> SCENARIO_ORDER =
             Comparator.comparingInt(Address::index).thenComparing(Comparator.naturalOrder());
 

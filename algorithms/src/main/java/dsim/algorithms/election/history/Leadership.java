@@ -96,7 +96,6 @@ public final class Leadership implements RoleTracker, StateSink {
         return holders;
     }
 
-    /** {@link MemberStatus#name} of a node. */
     String name(Address node) {
         return status(node).name();
     }

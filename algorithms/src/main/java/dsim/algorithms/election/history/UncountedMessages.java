@@ -44,7 +44,6 @@ public final class UncountedMessages implements TraceSink {
             "(NEW|UPDATE|SET|IAM|IAMTHE|ANNOUNCE)?(LEADER|COORD|COORDINATOR)(ELECTED|ANNOUNCE|ANNOUNCEMENT|UPDATE)?"
                     + "|ELECTION(RESULT|WON)|WINNER|IWON|VICTORY|ELECTED|ANNOUNCEMENT");
 
-    /** The messages of one type. */
     private static final class Type {
         private final String name;
         private final Optional<String> kind;

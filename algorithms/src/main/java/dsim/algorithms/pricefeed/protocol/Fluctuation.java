@@ -85,7 +85,6 @@ final class Fluctuation {
         this.plan = plan;
     }
 
-    /** The next publication. */
     Tick next(long nowMicros) {
         move();
         boolean isLate = plan.chance(config.outOfOrder());

@@ -89,7 +89,6 @@ public enum Misbehavior {
         };
     }
 
-    /** The reaction of an implementation. */
     public Reaction reactionOf(NodeProfile profile) {
         return Objects.requireNonNull(reactions.get(profile));
     }
