@@ -9,10 +9,8 @@ import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.workspace.Invocation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +63,10 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
             throw new ExtensionConfigurationException("the number of seeds must not be negative: " + test.seeds());
         }
         int last = test.seeds() == 0 && test.pinned().length == 0 ? DEFAULT_SEEDS : test.seeds();
-        Set<Long> seeds = new LinkedHashSet<>();
-        LongStream.concat(LongStream.of(test.pinned()), LongStream.rangeClosed(1, last))
-                .forEach(seeds::add);
-        return seeds.stream().map(Seed::of).collect(ImmutableList.toImmutableList());
+        return LongStream.concat(LongStream.of(test.pinned()), LongStream.rangeClosed(1, last))
+                .distinct()
+                .mapToObj(Seed::of)
+                .collect(ImmutableList.toImmutableList());
     }
 
     private record Seeds(ImmutableList<Seed> seeds, Optional<TestScenario> scenario)

@@ -1,6 +1,5 @@
 package dsim.scenarios.compile;
 
-import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.scenarios.yaml.Tree;
 
@@ -9,9 +8,7 @@ public record ScenarioHeading(String name, String question, String expected) {
 
     /** Reads the heading of a valid scenario file. This is much quicker than compiling the scenario. */
     public static ScenarioHeading of(String file, ResourceLoader files) {
-        Tree.Mapping tree = new ScenarioTree(files, new Diagnostics())
-                .of(file, Overrides.none())
-                .orElseThrow();
+        Tree.Mapping tree = ScenarioReader.merged(file, files, Overrides.none()).orElseThrow();
         return new ScenarioHeading(
                 tree.text("scenario").orElse(ScenarioReader.nameOf(file)),
                 tree.text("question").orElse("").strip(),

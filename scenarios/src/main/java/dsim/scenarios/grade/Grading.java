@@ -39,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Runs the seeds of a hunt for each student, and keeps the runs in a journal. Students may be graded in parallel.
@@ -193,13 +192,10 @@ public final class Grading {
 
     /** The fewest variations with which the seed that decides a mark still has its outcome. */
     private ImmutableList<Variation> needed(Mark mark) {
-        Mark.Finding finding = mark.finding();
-        Status outcome = finding.run() < mark.runs().size()
-                ? mark.runs().get(finding.run()).summary().outcome()
-                : Status.FAIL;
+        Status outcome = mark.decidingRun().map(run -> run.summary().outcome()).orElse(Status.FAIL);
         return needed(
                 mark,
-                finding.run(),
+                mark.finding().run(),
                 single -> single.runs().isEmpty()
                         || single.runs().get(0).summary().outcome() == outcome);
     }
@@ -285,12 +281,9 @@ public final class Grading {
     /** Makes one run within the limit of processor time. */
     private RunResult evaluate(Scenario scenario, int planned, Incidents incidents, TraceSink... listeners) {
         TimeLimit limit = new TimeLimit(plan.runLimit());
-        RunResult run = new SimulatedRun(
-                        scenario,
-                        Stream.concat(Stream.of(events, incidents, limit), Stream.of(listeners))
-                                .toArray(TraceSink[]::new))
-                .plannedFaults(planned)
-                .evaluate();
+        SimulatedRun simulation = new SimulatedRun(scenario, events, incidents, limit);
+        List.of(listeners).forEach(simulation::listener);
+        RunResult run = simulation.plannedFaults(planned).evaluate();
         limit.check(run, Optional.ofNullable(incidents.first().get(GradedRun.Note.GAVE_UP)));
         return run;
     }

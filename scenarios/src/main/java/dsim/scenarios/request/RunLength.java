@@ -62,10 +62,9 @@ public final class RunLength {
 
     /** The edit that takes back the lengthening for the faults of a saved run. */
     static Optional<Edit> usualEnd(Tree.Mapping scenario, List<Edit> earlier) {
-        return scenario.value("stop").orElse(null) instanceof Tree.Mapping stop
-                        && earlier.stream().anyMatch(RunLength::isSetBy)
-                ? movedEnd(stop, end -> end.minus(endOfFaults(earlier)))
-                : Optional.empty();
+        return scenario.mapping("stop")
+                .filter(stop -> earlier.stream().anyMatch(RunLength::isSetBy))
+                .flatMap(stop -> movedEnd(stop, end -> end.minus(endOfFaults(earlier))));
     }
 
     /** The edit that moves each time of a scenario's {@code stop}; empty if the end has no valid time. */

@@ -1,5 +1,7 @@
 package dsim.scenarios.compile.nodes;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.AlgorithmDefinition;
@@ -50,9 +52,8 @@ final class IdentityType extends ValueType<Identity> {
 
         Scalar<Long> type() {
             return ValueTypes.WHOLE_NUMBER.where(number -> {
-                if (number < range.low() || number > range.high()) {
-                    throw new IllegalArgumentException(name + " must be " + text() + ", not " + number);
-                }
+                checkArgument(
+                        range.low() <= number && number <= range.high(), "%s must be %s, not %s", name, text(), number);
                 return number;
             });
         }

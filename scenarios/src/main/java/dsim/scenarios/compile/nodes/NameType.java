@@ -119,8 +119,8 @@ public final class NameType<E> extends ValueType<E> {
         if (ProgramFormat.isProgram(algorithm)) {
             return "It belongs to programs, and no group has 'python' or 'java'.";
         }
-        boolean hasPrograms = scope.algorithms().stream().anyMatch(ProgramFormat::isProgram);
-        Optional<String> advice = hasPrograms ? LabRules.advice(algorithm.name(), name) : Optional.empty();
+        Optional<String> advice =
+                ProgramFormat.hasPrograms(scope) ? LabRules.advice(algorithm.name(), name) : Optional.empty();
         return "It belongs to " + algorithm.name() + ", which is not part of this scenario."
                 + advice.map(text -> " " + text).orElse("");
     }

@@ -7,7 +7,6 @@ import dsim.scenarios.program.DrawnNumbers;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -59,14 +58,11 @@ public final class ProgramPaths {
     }
 
     private static List<Place> checkers(Tree.Mapping scenario) {
-        List<Place> places = new ArrayList<>();
-        for (Tree.Mapping expectation : scenario.mappingsIn("expect").values()) {
-            if (expectation.value("finally").orElse(null) instanceof Tree.Mapping check
-                    && check.value(CHECKER).isPresent()) {
-                places.add(new Place(check, CHECKER));
-            }
-        }
-        return places;
+        return scenario.mappingsIn("expect").values().stream()
+                .flatMap(expectation -> expectation.mapping("finally").stream())
+                .filter(check -> check.value(CHECKER).isPresent())
+                .map(check -> new Place(check, CHECKER))
+                .toList();
     }
 
     /**

@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Maps;
 import dsim.actor.Address;
 import dsim.node.Behaviour;
 import dsim.scenarios.compile.nodes.GroupFormat.ResolvedGroup;
@@ -105,17 +104,16 @@ final class ReachFormat {
      */
     static Group withPartners(ResolvedGroup resolved, List<ResolvedGroup> all) {
         Group group = resolved.group();
-        ImmutableSet<String> named =
-                params(resolved).values().stream().flatMap(ReachFormat::texts).collect(ImmutableSet.toImmutableSet());
+        ImmutableSet<String> named = resolved.mapping().mapping("params").stream()
+                .flatMap(ReachFormat::texts)
+                .collect(ImmutableSet.toImmutableSet());
         boolean hasPartners = all.stream().anyMatch(other -> {
             boolean isProgram = ProgramFormat.isProgram(other.group().algorithm());
             boolean isNamed = named.contains(other.group().name())
                     || other.group().addresses().stream().anyMatch(node -> named.contains(node.host()));
             return isProgram
                     ? isNamed || texts(other.mapping()).anyMatch(text -> asksForPort(text, group))
-                    : isNamed
-                            && params(other).get("hosts") instanceof Tree.Leaf hosts
-                            && hosts.text().equals("local");
+                    : isNamed && other.mapping().text("params", "hosts").equals(Optional.of("local"));
         });
         return group.with(new Reach(group.reach().hosts(), group.reach().ports(), hasPartners));
     }
@@ -156,12 +154,6 @@ final class ReachFormat {
 
     private static boolean asksForPort(String text, Group group) {
         return group.addresses().stream().anyMatch(node -> text.contains("{port:" + node.host() + "}"));
-    }
-
-    private static Map<String, Tree> params(ResolvedGroup group) {
-        return group.mapping().value("params").orElse(null) instanceof Tree.Mapping params
-                ? Maps.transformValues(params.entries(), Tree.Mapping.Entry::value)
-                : ImmutableMap.of();
     }
 
     private static Stream<String> texts(Tree tree) {

@@ -158,7 +158,6 @@ public final class NamedFiles {
 
     private static Optional<Tree.Mapping> params(Tree.Mapping scenario, Group group) {
         return Optional.ofNullable(scenario.mappingsIn("nodes").get(group.name()))
-                .flatMap(mapping -> mapping.value(PARAMS))
-                .map(params -> params instanceof Tree.Mapping mapping ? mapping : null);
+                .flatMap(mapping -> mapping.mapping(PARAMS));
     }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.RoleDefinition;
 import dsim.algorithms.election.protocol.Probing;
@@ -15,6 +16,7 @@ import dsim.scenarios.model.Scenario;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
 import dsim.scenarios.program.check.ProgramAlgorithm;
+import dsim.scenarios.schema.Scope;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,9 +39,7 @@ record Electors(ImmutableList<Group> groups) {
     }
 
     private static Optional<RoleDefinition> roleOf(AlgorithmDefinition<?, ?, ?> algorithm) {
-        return algorithm.roles().stream()
-                .filter(role -> role.name().equals(ROLE))
-                .findFirst();
+        return Scope.find(algorithm.roles(), RoleDefinition::name, ROLE);
     }
 
     /** The group whose size the study varies. */
@@ -92,9 +92,7 @@ record Electors(ImmutableList<Group> groups) {
     }
 
     Optional<MetricDefinition> metric() {
-        return algorithm().metrics().stream()
-                .filter(metric -> metric.name().equals(METRIC))
-                .findFirst();
+        return Scope.find(algorithm().metrics(), MetricDefinition::name, METRIC);
     }
 
     Optional<Check<?>> agreement() {
@@ -102,9 +100,6 @@ record Electors(ImmutableList<Group> groups) {
     }
 
     private static <C extends Record> Optional<Check<?>> agreementOf(AlgorithmDefinition<C, ?, ?> algorithm) {
-        return algorithm.checks().stream()
-                .filter(check -> check.name().equals(CHECK))
-                .findFirst()
-                .map(check -> new Check<>(algorithm, check));
+        return Scope.find(algorithm.checks(), CheckDefinition::name, CHECK).map(check -> new Check<>(algorithm, check));
     }
 }

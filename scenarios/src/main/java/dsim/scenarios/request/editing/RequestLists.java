@@ -99,10 +99,8 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
                     ? Optional.of(given + " is hashed as one word. To look up each number, give the nodes' --ids too")
                     : Optional.empty();
         }
-        List<String> words = values().stream()
+        return values().stream()
                 .filter(value -> value.matches("(?i)(k|key)[ _-]?[0-9]+|[0-9]+( +[0-9]+)+"))
-                .toList();
-        return words.stream()
                 .findFirst()
                 .map(word -> given.option() + " hashes '" + word + "' as a word. If it is an identifier, write "
                         + word.replaceFirst("^\\D+", "").replaceAll(" +", ","));

@@ -190,10 +190,8 @@ final class AppearanceRecorder {
                     .findFirst()
                     .orElse("…");
             Optional<Sketch> sketch = stage.values().stream()
-                    .map(Appearance::sketch)
-                    .filter(Optional::isPresent)
-                    .findFirst()
-                    .orElse(Optional.empty());
+                    .flatMap(look -> look.sketch().stream())
+                    .findFirst();
             steps.add(event, Ascii.truncate(caption, TEXT_MAX, "…"), isLast ? untold : Optional.empty(), sketch);
             stage.forEach((node, look) -> record(event, node, look.news("")));
         }

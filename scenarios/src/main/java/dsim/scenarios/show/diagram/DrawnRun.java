@@ -1,6 +1,5 @@
 package dsim.scenarios.show.diagram;
 
-import com.google.common.collect.ImmutableList;
 import dsim.document.SpaceTime;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.RunResult;
@@ -8,6 +7,7 @@ import dsim.scenarios.run.SimulatedRun;
 import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.report.RunTimeline;
 import dsim.trace.TraceSink;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,14 +21,9 @@ public record DrawnRun(RunResult result, SpaceTime diagram, RunReport report) {
     public static DrawnRun of(Scenario scenario, TraceSink... listeners) {
         RunTimeline timeline = new RunTimeline();
         SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
-        RunResult run = new SimulatedRun(
-                        scenario,
-                        ImmutableList.<TraceSink>builder()
-                                .add(timeline, recorder)
-                                .add(listeners)
-                                .build()
-                                .toArray(TraceSink[]::new))
-                .explain();
+        SimulatedRun simulation = new SimulatedRun(scenario, timeline, recorder);
+        List.of(listeners).forEach(simulation::listener);
+        RunResult run = simulation.explain();
         SpaceTime diagram = recorder.diagram(run);
         return new DrawnRun(run, diagram, new RunReport(run).charts(timeline).diagram(Optional.of(diagram)));
     }
