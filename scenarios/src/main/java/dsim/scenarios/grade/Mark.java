@@ -156,19 +156,19 @@ public record Mark(
 
     /** A remark on this mark, followed by the allowed exception of the run that has kept it from passing. */
     String withException(String remark) {
-        Finding finding = finding();
-        return result() == Result.PASSED || finding.run >= runs.size()
+        return result() == Result.PASSED
                 ? remark
-                : runs.get(finding.run).withException(remark);
+                : decidingRun().map(run -> run.withException(remark)).orElse(remark);
+    }
+
+    /** The run that shows the finding; empty if that seed has no run. */
+    Optional<GradedRun> decidingRun() {
+        return runs.stream().skip(finding().run()).findFirst();
     }
 
     /** The seed behind the result, if it shows that result only without its random faults. */
     public Optional<Seed> seedOfPlan() {
-        return runs.stream()
-                .skip(finding().run())
-                .findFirst()
-                .filter(run -> run.summary().isDecidedByPlan())
-                .map(GradedRun::seed);
+        return decidingRun().filter(run -> run.summary().isDecidedByPlan()).map(GradedRun::seed);
     }
 
     private Outcomes outcomes() {
@@ -282,8 +282,7 @@ public record Mark(
 
     /** The names of some variations, as they apply to the run that decides this mark. */
     String nouns(List<Variation> some) {
-        int run = finding().run;
-        return run < runs.size() ? runs.get(run).nouns(some) : Variation.nouns(some);
+        return decidingRun().map(run -> run.nouns(some)).orElseGet(() -> Variation.nouns(some));
     }
 
     boolean hasPoints() {

@@ -78,7 +78,7 @@ final class ImpliedEdits {
      * valid by itself.
      */
     private static Request withRoomBeforeCut(Request request) {
-        if (request.end().isEmpty() || request.read().scenario().isPresent()) {
+        if (request.end().isEmpty() || request.compiles()) {
             return request;
         }
         Duration cut = request.end().get();

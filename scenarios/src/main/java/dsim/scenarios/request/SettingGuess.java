@@ -53,9 +53,7 @@ public final class SettingGuess {
         return candidates(valid.get(), name)
                 .filter(paths -> !paths.isEmpty()
                         && request.with(Lists.transform(paths, path -> Edit.set(path + "=" + value)))
-                                .read()
-                                .scenario()
-                                .isPresent())
+                                .compiles())
                 .findFirst()
                 .map(paths -> paths.stream()
                         .map(path -> mayShorten

@@ -87,10 +87,8 @@ final class ShortSettings {
                 given + ": expected nodes and a time, as NODES@TIME or NODES@TIME+DURATION",
                 Stream.concat(Stream.of(mended), examples)
                         .flatMap(text -> ShortFault.parse(option, text).stream())
-                        .filter(fault -> soFar.with(Edit.set(path + "=" + fault.yaml()))
-                                .read()
-                                .scenario()
-                                .isPresent())
+                        .filter(fault ->
+                                soFar.with(Edit.set(path + "=" + fault.yaml())).compiles())
                         .limit(1)
                         .map(fault -> commandWith(workspace, given, List.of(fault.text())))
                         .collect(ImmutableList.toImmutableList()));

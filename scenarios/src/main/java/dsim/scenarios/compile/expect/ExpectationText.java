@@ -5,6 +5,7 @@ import dsim.scenarios.model.ExpectationSpec;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Formats an expectation in one line, such as {@code eventually leader-agreed within 6s after crash}. */
 public final class ExpectationText {
@@ -19,16 +20,10 @@ public final class ExpectationText {
             return "always " + always.check().name();
         } else if (spec instanceof ExpectationSpec.Eventually eventually) {
             return "eventually " + eventually.check().name()
-                    + eventually
-                            .within()
-                            .map(within -> " within " + seconds(within))
-                            .orElse("")
+                    + within(eventually.within())
                     + " after " + eventually.after().word();
         } else if (spec instanceof ExpectationSpec.Finally last) {
-            return "finally " + last.check().name()
-                    + spec.finalWindow()
-                            .map(within -> " within " + seconds(within))
-                            .orElse("");
+            return "finally " + last.check().name() + within(spec.finalWindow());
         } else if (spec instanceof ExpectationSpec.Sometimes sometimes) {
             return "sometimes " + sometimes.check().name();
         } else if (spec instanceof ExpectationSpec.AtEnd atEnd) {
@@ -70,8 +65,9 @@ public final class ExpectationText {
         };
     }
 
-    private static String seconds(Duration duration) {
-        return plain(BigDecimal.valueOf(duration.toNanos(), 9)) + "s";
+    private static String within(Optional<Duration> limit) {
+        return limit.map(time -> " within " + plain(BigDecimal.valueOf(time.toNanos(), 9)) + "s")
+                .orElse("");
     }
 
     private static String plain(BigDecimal number) {

@@ -18,10 +18,8 @@ public final class Triggers {
 
     /** Whether a check waits for a printed line after an event that a planned fault causes. */
     public static boolean awaitsLineAfterPlan(ExpectationSpec spec, FaultSchedule faults) {
-        if (!(spec instanceof ExpectationSpec.Eventually claim)) {
-            return false;
-        }
-        return CheckKind.of(claim.check()).readsLines()
+        return spec instanceof ExpectationSpec.Eventually claim
+                && CheckKind.of(claim.check()).readsLines()
                 && faults.entries().stream()
                         .anyMatch(entry -> !entry.isRandom()
                                 && mayCause(entry, claim.after().word()));

@@ -100,23 +100,19 @@ public final class NodesFormat extends ValueType<ImmutableList<Group>> {
         }
         ImmutableList<ResolvedGroup> groups = resolved.build();
         refuseRoles(mapping, scope);
-        if (groups.size() == mapping.entries().size()) {
-            refuseUnused(groups, scope);
-            ReachFormat.refuseAmbiguousHosts(groups, scope);
-            GroupCompatibility.check(
-                    groups.stream()
-                            .filter(each ->
-                                    !ProgramFormat.isProgram(each.group().algorithm()))
-                            .collect(ImmutableList.toImmutableList()),
-                    scope);
+        if (groups.size() != mapping.entries().size()) {
+            return Optional.empty();
         }
-        return groups.size() == mapping.entries().size()
-                ? Optional.of(groups.stream()
-                        .map(each -> ProgramFormat.hasPrograms(scope)
-                                ? ReachFormat.withPartners(each, groups)
-                                : each.group())
-                        .collect(ImmutableList.toImmutableList()))
-                : Optional.empty();
+        refuseUnused(groups, scope);
+        ReachFormat.refuseAmbiguousHosts(groups, scope);
+        GroupCompatibility.check(
+                groups.stream()
+                        .filter(each -> !ProgramFormat.isProgram(each.group().algorithm()))
+                        .collect(ImmutableList.toImmutableList()),
+                scope);
+        return Optional.of(groups.stream()
+                .map(each -> ProgramFormat.hasPrograms(scope) ? ReachFormat.withPartners(each, groups) : each.group())
+                .collect(ImmutableList.toImmutableList()));
     }
 
     /** Reports servers that no parameter refers to, except in live runs, where other programs can connect. */

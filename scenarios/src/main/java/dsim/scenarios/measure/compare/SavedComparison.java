@@ -101,7 +101,7 @@ public final class SavedComparison {
     /** Most corrections concern rare cases, so the old behaviour is mentioned only if the corrected run differs. */
     private void addIfItMatters(OldBehaviour old) {
         Request corrected = old.corrected();
-        if (corrected.read().scenario().isPresent()
+        if (corrected.compiles()
                 && !ScenarioRun.evaluate(UnchangedRun.scenarioOf(corrected), interruption)
                         .digest()
                         .equals(now.digest())) {

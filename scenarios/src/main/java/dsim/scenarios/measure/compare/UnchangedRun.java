@@ -33,7 +33,7 @@ record UnchangedRun(Request before, Request changed, RunResult result) {
                 .filter(edit -> edit.path().endsWith(".params.fee"))
                 .toList();
         boolean changesBoth = changesNetwork && !fees.isEmpty();
-        return changesBoth && before.with(fees).read().scenario().isPresent() ? fees : List.of();
+        return changesBoth && before.with(fees).compiles() ? fees : List.of();
     }
 
     /** Tells the reader about the {@link #sharedEdits}. */

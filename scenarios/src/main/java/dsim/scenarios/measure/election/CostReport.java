@@ -53,13 +53,9 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         return new CostAnswer(experiment, rows);
     }
 
-    private List<Trial> trials() {
-        return rows.stream().flatMap(row -> row.trials().stream()).toList();
-    }
-
     private List<String> types() {
-        return trials().stream()
-                .flatMap(trial -> trial.count().stream())
+        return wording()
+                .counts()
                 .flatMap(count -> count.counted().elementSet().stream())
                 .distinct()
                 .toList();
@@ -151,7 +147,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     private Table runs() {
         boolean hasTotals = wording().hasTotals();
-        Table.Columns<Trial> table = Table.of("runs", "Runs", trials())
+        Table.Columns<Trial> table = Table.of("runs", "Runs", wording().trials())
                 .numbers("live", "live", trial -> trial.setup().size())
                 .numbers("loss", "loss", trial -> loss(trial.setup()))
                 .numbers("seed", "seed", trial -> new Value.Whole(BigInteger.valueOf(trial.seed())))

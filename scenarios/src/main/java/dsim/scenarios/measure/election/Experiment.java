@@ -55,16 +55,10 @@ record Experiment(
         }
         ElectionCount count = counted.count();
         // A crash of the role is meant to hit one node, even if it has hit none or several in this run.
-        return aimsAtLeader(scenario)
-                ? new Experiment(
-                        scenario,
-                        electors,
-                        true,
-                        count.live() + count.leadersAtCrash() - 1,
-                        count.isOnRing(),
-                        uncounted)
-                : new Experiment(
-                        scenario, electors, count.hasLeaderCrashed(), count.live(), count.isOnRing(), uncounted);
+        boolean isAimed = aimsAtLeader(scenario);
+        int live = isAimed ? count.live() + count.leadersAtCrash() - 1 : count.live();
+        return new Experiment(
+                scenario, electors, isAimed || count.hasLeaderCrashed(), live, count.isOnRing(), uncounted);
     }
 
     /** Whether the nodes agree only after the scenario's end. */

@@ -30,9 +30,6 @@ import java.util.stream.IntStream;
  *
  * @param name the name of the data, such as a file name
  * @param read what was read from it, and what was left out
- * @param tally the values
- * @param plan the settings of the study
- * @param study the result
  */
 public record PowerLawReport(String name, String read, Tally tally, PowerLawStudy.Plan plan, PowerLawStudy study) {
 

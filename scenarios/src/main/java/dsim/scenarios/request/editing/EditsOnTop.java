@@ -55,7 +55,7 @@ final class EditsOnTop {
         boolean varies =
                 newLatency().filter(latency -> !ClockInput.isDuration(latency)).isPresent()
                         || varied.stream().anyMatch(each -> each.startsWith(ClockInput.LATENCY + "="));
-        if (varies && hasTimesOfDay() && isValid(changed)) {
+        if (varies && hasTimesOfDay() && changed.compiles()) {
             request.reader()
                     .warn(
                             "the clocks keep the offsets of the saved run, so a latency that varies shifts their readings away from your times of day");
@@ -85,17 +85,15 @@ final class EditsOnTop {
         for (Setting size : grid.settings()) {
             if (list.isPresent() && size.given().option().equals(ShortOption.NODES.flag())) {
                 Request unsized = grid.request().keeping(edit -> !edit.given().equals(size.given()));
-                if (isValid(unsized) && !size.values().stream().allMatch(n -> isValid(unsized.with(size.edits(n))))) {
+                if (unsized.compiles()
+                        && !size.values().stream()
+                                .allMatch(n -> unsized.with(size.edits(n)).compiles())) {
                     throw new UsageException(size.given() + " does not fit " + list.get() + " of the saved run '"
                             + request.name() + "'. To change the number of nodes, give another list with "
                             + list.get().option());
                 }
             }
         }
-    }
-
-    private static boolean isValid(Request changed) {
-        return changed.read().scenario().isPresent();
     }
 
     private boolean namesSameNode(String word, Tree.Mapping after) {
