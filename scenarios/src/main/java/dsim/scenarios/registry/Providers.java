@@ -32,17 +32,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Finds the descriptions of algorithms on a class path. A provider is created when one of its algorithms is needed. */
-final class Providers {
+record Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found) {
 
     private static final String SERVICE = "META-INF/services/" + AlgorithmProvider.class.getName();
 
-    private final ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found;
-
     static final Providers NONE = new Providers(ImmutableList.of());
-
-    private Providers(ImmutableList<ServiceLoader.Provider<AlgorithmProvider>> found) {
-        this.found = found;
-    }
 
     /**
      * The providers that a class loader finds.
@@ -104,7 +98,6 @@ final class Providers {
         }
     }
 
-    /** The classes of the providers. */
     ImmutableList<Class<?>> types() {
         return found.stream().<Class<?>>map(ServiceLoader.Provider::type).collect(ImmutableList.toImmutableList());
     }

@@ -32,10 +32,6 @@ public final class ShippedScenarios implements ResourceLoader {
         this.providers = providers;
     }
 
-    ImmutableList<Class<?>> providers() {
-        return providers;
-    }
-
     @Override
     public byte[] read(String file) throws IOException {
         try (InputStream found = open(file).orElseThrow(() -> new FileNotFoundException(file))) {
