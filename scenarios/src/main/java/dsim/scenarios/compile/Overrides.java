@@ -22,7 +22,6 @@ public record Overrides(
         ImmutableMap<String, String> environment,
         boolean hasOtherEnd) {
 
-    /** The environment variable for the seed. */
     public static final String SEED_VARIABLE = "DSIM_SEED";
 
     public static Overrides none() {
