@@ -109,23 +109,13 @@ public final class ExplorationReport {
     }
 
     private Table levels() {
-        Table.Builder table = Table.titled(
-                "levels",
-                "Runs",
-                Column.numbers("deviations", "deviations", ""),
-                Column.numbers("runs", "runs", ""),
-                Column.numbers("undecided", "undecided", ""),
-                Column.numbers("vacuous", "vacuous", ""),
-                Column.words("search", "search"));
-        for (Search.Level level : result.levels()) {
-            table.row(
-                    level.deviations(),
-                    level.runs(),
-                    level.undecided(),
-                    level.vacuous(),
-                    level.deviations() <= complete ? "complete" : "incomplete");
-        }
-        return table.build();
+        return Table.of("levels", "Runs", result.levels())
+.numbers("deviations", "deviations", Search.Level::deviations)
+.numbers("runs", "runs", Search.Level::runs)
+.numbers("undecided", "undecided", Search.Level::undecided)
+.numbers("vacuous", "vacuous", Search.Level::vacuous)
+.words("search", "search", level -> level.deviations() <= complete ? "complete" : "incomplete")
+.build();
     }
 
     private Facts bounds() {

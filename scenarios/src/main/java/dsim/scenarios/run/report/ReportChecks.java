@@ -19,29 +19,15 @@ import java.util.Map;
 record ReportChecks(RunResult result) {
 
     Table table() {
-        Table.Builder table = Table.titled(
-                "checks",
-                result.verdicts().isEmpty() ? "" : "Checks",
-                Column.words("holds", ""),
-                Column.words("", "result"),
-                Column.words("name", "check"),
-                Column.numbers("at", "", ""),
-                Column.words("node", ""),
-                Column.words("vacuous", ""),
-                Column.below("says", "observed"));
-        for (Verdict verdict : result.verdicts()) {
-            table.row(
-                    verdict.holds(),
-                    verdict.isVacuous() ? "vacuous" : verdict.holds(),
-                    verdict.name(),
-                    new Value.Time(verdict.atNanos()),
-                    verdict.node().equals(TraceEvent.noNode())
-                            ? Value.NONE
-                            : Value.of(verdict.node().host()),
-                    verdict.isVacuous(),
-                    RunText.explanation(verdict));
-        }
-        return table.build();
+        return Table.of("checks", result.verdicts().isEmpty() ? "" : "Checks", result.verdicts())
+.words("holds", "", Verdict::holds)
+.words("", "result", verdict -> verdict.isVacuous() ? "vacuous" : verdict.holds())
+.words("name", "check", Verdict::name)
+.numbers("at", "", verdict -> new Value.Time(verdict.atNanos()))
+.words("node", "", verdict -> verdict.node().equals(TraceEvent.noNode()) ? Value.NONE : Value.of(verdict.node().host()))
+.words("vacuous", "", Verdict::isVacuous)
+.with(Column.below("says", "observed"), RunText::explanation)
+.build();
     }
 
     /** The evidence of each check, for JSON. */

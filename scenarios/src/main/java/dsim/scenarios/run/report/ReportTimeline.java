@@ -91,23 +91,13 @@ record ReportTimeline(RunResult result) {
 
     /** The faults as data for export. Readers see them in the timeline. */
     Table faults() {
-        Table.Builder table = Table.titled(
-                "faults",
-                "",
-                Column.words("fault", "fault"),
-                Column.numbers("armedAt", "armed at", "s"),
-                Column.numbers("firedAt", "fired at", "s"),
-                Column.numbers("affected", "affected", ""),
-                Column.words("effect", "effect"));
-        for (FaultReport.Line line : result.ledger().lines()) {
-            table.row(
-                    line.entry().text(),
-                    time(line.armedAtNanos()),
-                    time(line.firedAtNanos()),
-                    line.affected(),
-                    line.effect());
-        }
-        return table.build();
+        return Table.of("faults", "", result.ledger().lines())
+.words("fault", "fault", line -> line.entry().text())
+.with(Column.numbers("armedAt", "armed at", "s"), line -> time(line.armedAtNanos()))
+.with(Column.numbers("firedAt", "fired at", "s"), line -> time(line.firedAtNanos()))
+.numbers("affected", "affected", FaultReport.Line::affected)
+.words("effect", "effect", FaultReport.Line::effect)
+.build();
     }
 
     private static Value time(OptionalLong nanos) {
