@@ -18,6 +18,7 @@ import dsim.scenarios.run.seeds.RunOutcome;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.run.trail.AllowedExceptions;
 import dsim.scenarios.run.trail.EarlyExits;
+import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.io.Serializable;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
     }
 
     /** Follows which programs end, and which wait. */
-    public static final class FinalStates implements StepListener {
+    public static final class FinalStates implements StepListener, StateSink {
 
         private final Map<String, FinalState> byNode = new LinkedHashMap<>();
         private final Map<String, Long> finishedAtNanos = new HashMap<>();
@@ -96,10 +97,6 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
                             : ending));
         }
 
-        @Override
-        public ImmutableSet<TraceEvent.Kind> kinds() {
-            return STATE_CHANGES;
-        }
     }
 
     /**

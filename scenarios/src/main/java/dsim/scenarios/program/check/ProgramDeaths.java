@@ -98,9 +98,7 @@ final class ProgramDeaths implements StateSink {
         overlay = run.of(ProgramOverlay.AGGREGATE);
         hasLinkRule = run.groups(ProgramSettings.class).stream()
                 .anyMatch(group -> group.config().has(WatchRule.Key.LINK));
-        run.groups(ProgramSettings.class).stream()
-                .filter(group -> group.config().has(WatchRule.Key.UNLINK))
-                .forEach(group -> group.nodes().forEach(node -> reporters.add(node.host())));
+        ProgramAlgorithm.reporting(WatchRule.Key.UNLINK, run.groups(ProgramSettings.class)).forEach(node -> reporters.add(node.host()));
     }
 
     @Override

@@ -49,9 +49,7 @@ public final class ProgramOverlay extends OverlayGraph implements StateSink {
     private final Set<String> running = new HashSet<>();
 
     private ProgramOverlay(SharedAggregates run) {
-        run.groups(ProgramSettings.class).stream()
-                .filter(group -> group.config().has(WatchRule.Key.LINK))
-                .flatMap(group -> group.nodes().stream())
+        ProgramAlgorithm.reporting(WatchRule.Key.LINK, run.groups(ProgramSettings.class))
                 .forEach(node -> allPeers.add(node.host()));
     }
 

@@ -3,6 +3,7 @@ package dsim.scenarios.program.watch;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
@@ -72,10 +73,7 @@ public final class IdleRules {
 
     /** One warning for each idle rule, which names all groups that share the rule. */
     public ImmutableList<String> warnings() {
-        Map<WatchRule, List<Rule>> uses = new LinkedHashMap<>();
-        reported()
-                .forEach(use ->
-                        uses.computeIfAbsent(use.rule, any -> new ArrayList<>()).add(use));
+        Map<WatchRule, List<Rule>> uses = Multimaps.asMap(Multimaps.index(reported().toList(), Rule::rule));
         return uses.values().stream().map(this::warning).collect(ImmutableList.toImmutableList());
     }
 

@@ -17,6 +17,7 @@ import dsim.scenarios.program.Gap;
 import dsim.scenarios.program.LinePattern;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.scenarios.program.ProgramSettings;
+import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,7 +110,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         return new Matches(run.config().edition(), Trigger.START_OF_RUN);
     }
 
-    private final class Matches implements Condition {
+    private final class Matches implements Condition, StateSink {
 
         private final ProgramSettings.Edition edition;
         private final LinePattern sought;
@@ -247,9 +248,5 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             return blamed.or(() -> printer).or(() -> nodes.stream().findFirst()).orElse(TraceEvent.noNode());
         }
 
-        @Override
-        public ImmutableSet<TraceEvent.Kind> kinds() {
-            return STATE_CHANGES;
-        }
     }
 }

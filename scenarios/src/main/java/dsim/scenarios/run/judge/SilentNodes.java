@@ -1,7 +1,9 @@
 package dsim.scenarios.run.judge;
 
+import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.check.Property;
+import dsim.document.WordList;
 import dsim.scenarios.model.Check;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Scenario;
@@ -71,8 +73,7 @@ final class SilentNodes implements StateSink {
             return Optional.empty();
         }
         return Optional.of("'" + check.name() + "' says nothing about "
-                + silent.stream().limit(NAMES_MAX).map(Address::host).collect(Collectors.joining(", "))
-                + (silent.size() > NAMES_MAX ? " and " + (silent.size() - NAMES_MAX) + " more" : "")
+                + WordList.abridged(Lists.transform(silent, Address::host), NAMES_MAX)
                 + ", which never reported a " + (fact == WatchRule.Key.DECIDE ? "decision" : "delivery"));
     }
 

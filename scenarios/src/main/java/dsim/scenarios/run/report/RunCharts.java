@@ -138,10 +138,7 @@ record RunCharts(RunResult result, RunTimeline observed) {
     }
 
     private List<Address> nodes() {
-        return result.scenario().groups().stream()
-                .map(Group::addresses)
-                .flatMap(ImmutableList::stream)
-                .toList();
+        return result.scenario().nodes().toList();
     }
 
     /**

@@ -170,8 +170,7 @@ final class RunStory {
 
     /** Whether a gap follows a holder outside a live run. The run cannot see when such a holder has ended. */
     private boolean losesHolderElsewhere(List<Period> periods) {
-        Set<Address> own = new HashSet<>();
-        result.scenario().groups().forEach(group -> own.addAll(group.addresses()));
+        Set<Address> own = result.scenario().nodes().collect(ImmutableSet.toImmutableSet());
         return IntStream.range(1, periods.size())
                 .anyMatch(i -> periods.get(i).holders() == 0
                         && !own.containsAll(periods.get(i - 1).change().holders()));

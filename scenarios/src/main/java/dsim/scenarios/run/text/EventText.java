@@ -18,6 +18,8 @@ import java.util.BitSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats trace events. Simulated nodes are shown by host name, without the port. */
 public final class EventText {
@@ -190,12 +192,6 @@ public final class EventText {
     }
 
     private static String join(String... parts) {
-        StringBuilder joined = new StringBuilder();
-        for (String part : parts) {
-            if (!part.isEmpty()) {
-                joined.append(joined.isEmpty() ? "" : " ").append(part);
-            }
-        }
-        return joined.toString();
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
     }
 }
