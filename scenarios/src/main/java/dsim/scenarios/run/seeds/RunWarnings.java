@@ -17,27 +17,24 @@ public final class RunWarnings {
     private static final int SHOWN_MAX = 5;
     private static final CharMatcher DIGITS = CharMatcher.inRange('0', '9');
 
-    private final Map<String, String> firstByKind = new LinkedHashMap<>();
-    private final Multiset<String> counts = HashMultiset.create();
-    private long runs;
-
-    /** The most frequent warnings of some runs, each with the number of its runs. */
-    public static ImmutableList<String> of(Stream<ImmutableList<String>> warningsOfRuns) {
-        RunWarnings all = new RunWarnings();
-        warningsOfRuns.forEachOrdered(all::add);
-        return all.firstByKind.entrySet().stream()
-                .sorted(Comparator.comparingInt(kind -> -all.counts.count(kind.getKey())))
-                .limit(SHOWN_MAX)
-                .map(kind -> "in " + Numbers.grouped(all.counts.count(kind.getKey())) + " of "
-                        + Numbers.counted(all.runs, "run") + ", " + kind.getValue())
-                .collect(ImmutableList.toImmutableList());
-    }
 
     private RunWarnings() {}
 
-    private void add(List<String> warnings) {
-        runs++;
-        warnings.forEach(warning -> firstByKind.putIfAbsent(DIGITS.removeFrom(warning), warning));
-        warnings.stream().map(DIGITS::removeFrom).distinct().forEach(counts::add);
+/** The most frequent warnings of some runs, each with the number of its runs. */
+    public static ImmutableList<String> of(Stream<ImmutableList<String>> warningsOfRuns) {
+        List<ImmutableList<String>> runs = warningsOfRuns.toList();
+Map<String, String> firstByKind = new LinkedHashMap<>();
+Multiset<String> counts = HashMultiset.create();
+for (List<String> warnings : runs) {
+warnings.forEach(warning -> firstByKind.putIfAbsent(DIGITS.removeFrom(warning), warning));
+warnings.stream().map(DIGITS::removeFrom).distinct().forEach(counts::add);
+}
+return firstByKind.entrySet().stream()
+                .sorted(Comparator.comparingInt(kind -> -counts.count(kind.getKey())))
+                .limit(SHOWN_MAX)
+                .map(kind -> "in " + Numbers.grouped(counts.count(kind.getKey())) + " of "
+                        + Numbers.counted(runs.size(), "run") + ", " + kind.getValue())
+                .collect(ImmutableList.toImmutableList());
     }
+
 }

@@ -1,5 +1,6 @@
 package dsim.scenarios.run.seeds;
 
+import com.google.common.base.Throwables;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,8 +19,6 @@ public final class WorkerPool {
 
     private static final long POLL_MILLIS = 200;
 
-    /** A finished task with its result or exception. */
-    private record Finished<T, R>(T task, Optional<R> result, Optional<Throwable> thrown) {}
 
     private WorkerPool() {}
 
@@ -43,7 +42,7 @@ public final class WorkerPool {
     /** Runs tasks on a number of threads that may change, also while tasks are running. */
     public static <T, R> void work(
             IntSupplier jobs, Supplier<Optional<T>> next, Function<T, R> work, BiConsumer<T, R> done) {
-        BlockingQueue<Finished<T, R>> results = new LinkedBlockingQueue<>();
+        BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
         @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // the core size is set below
         ThreadPoolExecutor threads =
                 new ThreadPoolExecutor(1, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
@@ -55,14 +54,14 @@ public final class WorkerPool {
                 Optional<T> task = running <= threads.getCorePoolSize() ? next.get() : Optional.empty();
                 if (task.isPresent()) {
                     T begun = task.get();
-                    threads.execute(() -> results.add(finish(begun, work)));
+                    threads.execute(() -> results.add(finish(begun, work, done)));
                     running++;
                 } else if (running == 0) {
                     return;
                 } else {
-                    Finished<T, R> finished = results.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    Runnable finished = results.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                     if (finished != null) {
-                        complete(finished, done);
+                        finished.run();
                         running--;
                     }
                 }
@@ -75,22 +74,13 @@ public final class WorkerPool {
         }
     }
 
-    private static <T, R> Finished<T, R> finish(T task, Function<T, R> work) {
-        try {
-            return new Finished<>(task, Optional.of(work.apply(task)), Optional.empty());
-        } catch (RuntimeException | Error e) {
-            return new Finished<>(task, Optional.empty(), Optional.of(e));
-        }
-    }
-
-    private static <T, R> void complete(Finished<T, R> finished, BiConsumer<T, R> done) {
-        if (finished.thrown().isPresent()) {
-            Throwable thrown = finished.thrown().get();
-            if (thrown instanceof Error error) {
-                throw error;
-            }
-            throw (RuntimeException) thrown;
-        }
-        done.accept(finished.task(), finished.result().orElseThrow());
-    }
+    /** Executes a task, and returns what the calling thread has to do: consume the result, or rethrow the exception. */
+private static <T, R> Runnable finish(T task, Function<T, R> work, BiConsumer<T, R> done) {
+try {
+R result = work.apply(task);
+return () -> done.accept(task, result);
+} catch (RuntimeException | Error e) {
+return () -> Throwables.throwIfUnchecked(e);
+}
+}
 }

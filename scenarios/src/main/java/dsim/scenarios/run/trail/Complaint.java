@@ -263,11 +263,8 @@ final class Complaint {
         if (reports.isEmpty()) {
             reports = latestFirst.stream().filter(Complaint::isReport).toList();
         }
-        long startIndex = latestFirst.stream()
-                .filter(step -> step.is(Kind.START))
-                .findFirst()
-                .map(step -> step.index)
-                .orElse(0L);
+        Optional<Step> start = latestFirst.stream().filter(step -> step.is(Kind.START)).findFirst();
+long startIndex = start.map(step -> step.index).orElse(0L);
         int change = 0;
         while (change + 1 < reports.size()
                 && reports.get(change + 1).index > startIndex
@@ -277,8 +274,7 @@ final class Complaint {
         return reports.stream()
                 .skip(change)
                 .findFirst()
-                .or(() ->
-                        latestFirst.stream().filter(step -> step.is(Kind.START)).findFirst());
+                .or(() -> start);
     }
 
     /** Whether a node has run into its exception while it handled an input. */
