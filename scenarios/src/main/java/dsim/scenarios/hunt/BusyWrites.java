@@ -72,7 +72,7 @@ final class BusyWrites implements StepListener {
     public void onStep(Address node, boolean hasDeadline) {
         if (events >= nextComparison) {
             nextComparison = GROWTH * events;
-            reason = new SimulatedRun(withWholeWrites(scenario), interruption, EventBudget.of(events / FACTOR))
+            reason = new SimulatedRun(withWholeWrites(scenario), interruption, new EventBudget(events / FACTOR))
                     .evaluate()
                     .unlessInterrupted()
                     .map(this::comparedWith);

@@ -18,17 +18,14 @@ public final class EventFile implements TraceSink, Closeable {
     private final Path whole;
     private final PrintWriter lines;
 
-    private EventFile(Path half, Path whole) throws IOException {
-        this.half = half;
-        this.whole = whole;
+    /** Creates the event log of a directory. */
+EventFile(Path directory) throws IOException {
+Files.createDirectories(directory);
+this.half = RecordFolder.half(directory, RecordFolder.EVENTS);
+this.whole = directory.resolve(RecordFolder.EVENTS);
         this.lines = new PrintWriter(Files.newBufferedWriter(half, StandardCharsets.UTF_8));
     }
 
-    /** Creates the event log of a directory. */
-    static EventFile in(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        return new EventFile(RecordFolder.half(directory, RecordFolder.EVENTS), directory.resolve(RecordFolder.EVENTS));
-    }
 
     @Override
     public void on(TraceEvent event) {

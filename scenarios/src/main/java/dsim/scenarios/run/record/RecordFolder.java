@@ -106,7 +106,7 @@ public record RecordFolder(Path directory) {
     /** Creates a new event log. */
     public EventFile newEvents() throws IOException {
         removeAbandoned();
-        return EventFile.in(directory);
+        return new EventFile(directory);
     }
 
     /** A temporary name of a file that no other thread or process uses. */

@@ -41,8 +41,6 @@ public final class RunTimeline implements TraceSink {
     private long delivered;
     private final MessageArrows arrows = new MessageArrows();
 
-    /** Creates an empty timeline. */
-    public RunTimeline() {}
 
     @Override
     public void onLostWithConnection(TraceEvent drop) {
