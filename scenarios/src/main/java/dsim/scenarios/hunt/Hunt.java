@@ -17,7 +17,6 @@ import java.util.Optional;
  *
  * @param definition the scenario as YAML, for other machines
  * @param plan what each seed also runs without random faults
- * @param firstSeed the first one
  * @param seeds how many at most
  * @param isSearch whether to stop at the first seed that fails; otherwise the failure rate is measured
  * @param isAimed whether random faults {@linkplain AimedFaults aim} at messages; only for programs

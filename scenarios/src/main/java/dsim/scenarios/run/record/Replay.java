@@ -13,7 +13,6 @@ import java.util.Optional;
 /**
  * The comparison of a recorded run with its replay.
  *
- * @param record the record
  * @param again the result of the replay
  * @param difference the first difference between the runs, if any
  * @param logDifference the first difference between the recorded event log and the replay, if any

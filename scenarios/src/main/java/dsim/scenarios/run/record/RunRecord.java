@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 /**
  * The record of a run, stored as {@code run.json}. It allows to replay and verify the run.
  *
- * @param plan the plan of the run
  * @param digest the digest of all events
  * @param marks the checkpoints of the digest
  */

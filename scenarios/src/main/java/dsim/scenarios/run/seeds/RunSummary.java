@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 /**
  * The summary of one run of a sweep.
  *
- * @param seed the seed of the run
  * @param outcome passed, failed or vacuous
  * @param digest the digest of all events
  * @param events the number of events

@@ -6,7 +6,6 @@ import dsim.random.Seed;
 /**
  * The seeds of a sweep: consecutive numbers, or an explicit list.
  *
- * @param first the first seed
  * @param size the number of seeds, at least 1
  * @param given the explicit seeds with their source text, such as {@code su:1234567}; empty if the seeds are
  *     consecutive

@@ -61,7 +61,6 @@ public final class NodeTable {
         this.identities = all.buildOrThrow();
     }
 
-    /** The nodes of a run of a scenario. */
     public static NodeTable of(Scenario scenario) {
         return new NodeTable(scenario);
     }
