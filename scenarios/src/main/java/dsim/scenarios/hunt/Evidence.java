@@ -1,7 +1,6 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
@@ -96,7 +95,6 @@ public record Evidence(String lack, boolean isCalm, ImmutableMap<String, FinalSt
                             ? FinalState.FINISHED
                             : ending));
         }
-
     }
 
     /**

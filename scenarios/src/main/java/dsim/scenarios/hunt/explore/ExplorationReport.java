@@ -6,7 +6,6 @@ import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithm.Range;
 import dsim.document.Answer;
-import dsim.document.Column;
 import dsim.document.Document;
 import dsim.document.Facts;
 import dsim.document.Numbers;
@@ -110,12 +109,12 @@ public final class ExplorationReport {
 
     private Table levels() {
         return Table.of("levels", "Runs", result.levels())
-.numbers("deviations", "deviations", Search.Level::deviations)
-.numbers("runs", "runs", Search.Level::runs)
-.numbers("undecided", "undecided", Search.Level::undecided)
-.numbers("vacuous", "vacuous", Search.Level::vacuous)
-.words("search", "search", level -> level.deviations() <= complete ? "complete" : "incomplete")
-.build();
+                .numbers("deviations", "deviations", Search.Level::deviations)
+                .numbers("runs", "runs", Search.Level::runs)
+                .numbers("undecided", "undecided", Search.Level::undecided)
+                .numbers("vacuous", "vacuous", Search.Level::vacuous)
+                .words("search", "search", level -> level.deviations() <= complete ? "complete" : "incomplete")
+                .build();
     }
 
     private Facts bounds() {

@@ -98,7 +98,8 @@ final class ProgramDeaths implements StateSink {
         overlay = run.of(ProgramOverlay.AGGREGATE);
         hasLinkRule = run.groups(ProgramSettings.class).stream()
                 .anyMatch(group -> group.config().has(WatchRule.Key.LINK));
-        ProgramAlgorithm.reporting(WatchRule.Key.UNLINK, run.groups(ProgramSettings.class)).forEach(node -> reporters.add(node.host()));
+        ProgramAlgorithm.reporting(WatchRule.Key.UNLINK, run.groups(ProgramSettings.class))
+                .forEach(node -> reporters.add(node.host()));
     }
 
     @Override

@@ -7,7 +7,6 @@ import com.google.common.collect.Multimaps;
 import dsim.node.Behaviour;
 import dsim.scenarios.program.ProgramSettings;
 import dsim.scenarios.program.WatchRule;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +72,8 @@ public final class IdleRules {
 
     /** One warning for each idle rule, which names all groups that share the rule. */
     public ImmutableList<String> warnings() {
-        Map<WatchRule, List<Rule>> uses = Multimaps.asMap(Multimaps.index(reported().toList(), Rule::rule));
+        Map<WatchRule, List<Rule>> uses =
+                Multimaps.asMap(Multimaps.index(reported().toList(), Rule::rule));
         return uses.values().stream().map(this::warning).collect(ImmutableList.toImmutableList());
     }
 

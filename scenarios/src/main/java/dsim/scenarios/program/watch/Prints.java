@@ -1,7 +1,6 @@
 package dsim.scenarios.program.watch;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.CheckDefinition;
 import dsim.algorithm.Deployment;
@@ -247,6 +246,5 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
             Optional<Address> blamed = who == Who.EACH ? lacking() : Optional.empty();
             return blamed.or(() -> printer).or(() -> nodes.stream().findFirst()).orElse(TraceEvent.noNode());
         }
-
     }
 }

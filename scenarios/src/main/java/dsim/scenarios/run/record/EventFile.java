@@ -19,13 +19,12 @@ public final class EventFile implements TraceSink, Closeable {
     private final PrintWriter lines;
 
     /** Creates the event log of a directory. */
-EventFile(Path directory) throws IOException {
-Files.createDirectories(directory);
-this.half = RecordFolder.half(directory, RecordFolder.EVENTS);
-this.whole = directory.resolve(RecordFolder.EVENTS);
+    EventFile(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        this.half = RecordFolder.half(directory, RecordFolder.EVENTS);
+        this.whole = directory.resolve(RecordFolder.EVENTS);
         this.lines = new PrintWriter(Files.newBufferedWriter(half, StandardCharsets.UTF_8));
     }
-
 
     @Override
     public void on(TraceEvent event) {

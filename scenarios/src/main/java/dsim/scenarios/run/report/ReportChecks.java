@@ -20,14 +20,19 @@ record ReportChecks(RunResult result) {
 
     Table table() {
         return Table.of("checks", result.verdicts().isEmpty() ? "" : "Checks", result.verdicts())
-.words("holds", "", Verdict::holds)
-.words("", "result", verdict -> verdict.isVacuous() ? "vacuous" : verdict.holds())
-.words("name", "check", Verdict::name)
-.numbers("at", "", verdict -> new Value.Time(verdict.atNanos()))
-.words("node", "", verdict -> verdict.node().equals(TraceEvent.noNode()) ? Value.NONE : Value.of(verdict.node().host()))
-.words("vacuous", "", Verdict::isVacuous)
-.with(Column.below("says", "observed"), RunText::explanation)
-.build();
+                .words("holds", "", Verdict::holds)
+                .words("", "result", verdict -> verdict.isVacuous() ? "vacuous" : verdict.holds())
+                .words("name", "check", Verdict::name)
+                .numbers("at", "", verdict -> new Value.Time(verdict.atNanos()))
+                .words(
+                        "node",
+                        "",
+                        verdict -> verdict.node().equals(TraceEvent.noNode())
+                                ? Value.NONE
+                                : Value.of(verdict.node().host()))
+                .words("vacuous", "", Verdict::isVacuous)
+                .with(Column.below("says", "observed"), RunText::explanation)
+                .build();
     }
 
     /** The evidence of each check, for JSON. */

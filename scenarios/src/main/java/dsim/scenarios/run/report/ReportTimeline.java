@@ -92,12 +92,12 @@ record ReportTimeline(RunResult result) {
     /** The faults as data for export. Readers see them in the timeline. */
     Table faults() {
         return Table.of("faults", "", result.ledger().lines())
-.words("fault", "fault", line -> line.entry().text())
-.with(Column.numbers("armedAt", "armed at", "s"), line -> time(line.armedAtNanos()))
-.with(Column.numbers("firedAt", "fired at", "s"), line -> time(line.firedAtNanos()))
-.numbers("affected", "affected", FaultReport.Line::affected)
-.words("effect", "effect", FaultReport.Line::effect)
-.build();
+                .words("fault", "fault", line -> line.entry().text())
+                .with(Column.numbers("armedAt", "armed at", "s"), line -> time(line.armedAtNanos()))
+                .with(Column.numbers("firedAt", "fired at", "s"), line -> time(line.firedAtNanos()))
+                .numbers("affected", "affected", FaultReport.Line::affected)
+                .words("effect", "effect", FaultReport.Line::effect)
+                .build();
     }
 
     private static Value time(OptionalLong nanos) {

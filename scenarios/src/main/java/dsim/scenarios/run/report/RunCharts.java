@@ -15,7 +15,6 @@ import dsim.document.Series;
 import dsim.document.Timeline;
 import dsim.fault.FaultKind;
 import dsim.fault.plan.FaultPeriod;
-import dsim.scenarios.model.Group;
 import dsim.scenarios.run.Measured;
 import dsim.scenarios.run.NodeSpan;
 import dsim.scenarios.run.RoleChange;

@@ -41,7 +41,6 @@ public final class RunTimeline implements TraceSink {
     private long delivered;
     private final MessageArrows arrows = new MessageArrows();
 
-
     @Override
     public void onLostWithConnection(TraceEvent drop) {
         on(drop);

@@ -17,24 +17,22 @@ public final class RunWarnings {
     private static final int SHOWN_MAX = 5;
     private static final CharMatcher DIGITS = CharMatcher.inRange('0', '9');
 
-
     private RunWarnings() {}
 
-/** The most frequent warnings of some runs, each with the number of its runs. */
+    /** The most frequent warnings of some runs, each with the number of its runs. */
     public static ImmutableList<String> of(Stream<ImmutableList<String>> warningsOfRuns) {
         List<ImmutableList<String>> runs = warningsOfRuns.toList();
-Map<String, String> firstByKind = new LinkedHashMap<>();
-Multiset<String> counts = HashMultiset.create();
-for (List<String> warnings : runs) {
-warnings.forEach(warning -> firstByKind.putIfAbsent(DIGITS.removeFrom(warning), warning));
-warnings.stream().map(DIGITS::removeFrom).distinct().forEach(counts::add);
-}
-return firstByKind.entrySet().stream()
+        Map<String, String> firstByKind = new LinkedHashMap<>();
+        Multiset<String> counts = HashMultiset.create();
+        for (List<String> warnings : runs) {
+            warnings.forEach(warning -> firstByKind.putIfAbsent(DIGITS.removeFrom(warning), warning));
+            warnings.stream().map(DIGITS::removeFrom).distinct().forEach(counts::add);
+        }
+        return firstByKind.entrySet().stream()
                 .sorted(Comparator.comparingInt(kind -> -counts.count(kind.getKey())))
                 .limit(SHOWN_MAX)
                 .map(kind -> "in " + Numbers.grouped(counts.count(kind.getKey())) + " of "
                         + Numbers.counted(runs.size(), "run") + ", " + kind.getValue())
                 .collect(ImmutableList.toImmutableList());
     }
-
 }

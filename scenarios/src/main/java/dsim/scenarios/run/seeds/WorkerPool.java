@@ -1,6 +1,5 @@
 package dsim.scenarios.run.seeds;
 
-import com.google.common.base.Throwables;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,7 +17,6 @@ import java.util.function.Supplier;
 public final class WorkerPool {
 
     private static final long POLL_MILLIS = 200;
-
 
     private WorkerPool() {}
 
@@ -75,12 +73,14 @@ public final class WorkerPool {
     }
 
     /** Executes a task, and returns what the calling thread has to do: consume the result, or rethrow the exception. */
-private static <T, R> Runnable finish(T task, Function<T, R> work, BiConsumer<T, R> done) {
-try {
-R result = work.apply(task);
-return () -> done.accept(task, result);
-} catch (RuntimeException | Error e) {
-return () -> Throwables.throwIfUnchecked(e);
-}
-}
+    private static <T, R> Runnable finish(T task, Function<T, R> work, BiConsumer<T, R> done) {
+        try {
+            R result = work.apply(task);
+            return () -> done.accept(task, result);
+        } catch (RuntimeException | Error e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
 }

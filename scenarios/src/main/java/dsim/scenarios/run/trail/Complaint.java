@@ -263,18 +263,16 @@ final class Complaint {
         if (reports.isEmpty()) {
             reports = latestFirst.stream().filter(Complaint::isReport).toList();
         }
-        Optional<Step> start = latestFirst.stream().filter(step -> step.is(Kind.START)).findFirst();
-long startIndex = start.map(step -> step.index).orElse(0L);
+        Optional<Step> start =
+                latestFirst.stream().filter(step -> step.is(Kind.START)).findFirst();
+        long startIndex = start.map(step -> step.index).orElse(0L);
         int change = 0;
         while (change + 1 < reports.size()
                 && reports.get(change + 1).index > startIndex
                 && reports.get(change + 1).subject().equals(reports.get(0).subject())) {
             change++;
         }
-        return reports.stream()
-                .skip(change)
-                .findFirst()
-                .or(() -> start);
+        return reports.stream().skip(change).findFirst().or(() -> start);
     }
 
     /** Whether a node has run into its exception while it handled an input. */
