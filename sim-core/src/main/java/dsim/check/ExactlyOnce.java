@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.document.Numbers;
+import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * See {@link Property#exactlyOnce}. A member that is paused or has crashed need not have delivered everything, and a
  * restarted member may deliver its messages again. But then that member is no evidence.
  */
-final class ExactlyOnce implements Condition {
+final class ExactlyOnce implements Condition, StateSink {
 
     private record Objection(Address node, Address witness, String text, ImmutableList<TraceEvent> facts) {}
 
@@ -142,11 +143,6 @@ final class ExactlyOnce implements Condition {
             }
         }
         return Optional.empty();
-    }
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return STATE_CHANGES;
     }
 
     @Override

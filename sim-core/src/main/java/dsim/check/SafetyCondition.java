@@ -1,15 +1,15 @@
 package dsim.check;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.document.Numbers;
+import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.Optional;
 
 /** A condition that holds until two events of a {@link Property} contradict each other, and never again. */
-abstract class SafetyCondition implements Condition {
+abstract class SafetyCondition implements Condition, StateSink {
 
     private final String noun;
     private long seen;
@@ -63,11 +63,6 @@ abstract class SafetyCondition implements Condition {
         if (holds()) {
             Evidence.in(event).ifPresentOrElse(this::judge, () -> onChange(event));
         }
-    }
-
-    @Override
-    public final ImmutableSet<TraceEvent.Kind> kinds() {
-        return STATE_CHANGES;
     }
 
     @Override

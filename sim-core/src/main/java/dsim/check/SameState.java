@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dsim.actor.Address;
+import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** See {@link Property#sameState}. */
-final class SameState implements Condition {
+final class SameState implements Condition, StateSink {
 
     private record Report(String value, Evidence evidence) {}
 
@@ -95,11 +96,6 @@ final class SameState implements Condition {
 
     private long reporting() {
         return running().keySet().stream().filter(this::hasReported).count();
-    }
-
-    @Override
-    public ImmutableSet<TraceEvent.Kind> kinds() {
-        return STATE_CHANGES;
     }
 
     @Override

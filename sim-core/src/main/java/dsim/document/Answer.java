@@ -81,11 +81,6 @@ public record Answer(
     }
 
     @Override
-    public String key() {
-        return "";
-    }
-
-    @Override
     public String title() {
         return "";
     }

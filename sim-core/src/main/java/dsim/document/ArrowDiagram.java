@@ -20,9 +20,4 @@ public record ArrowDiagram(
 
     /** A period in which the node of a lane is down or paused. */
     public record Outage(String lane, long fromNanos, long toNanos) {}
-
-    @Override
-    public String key() {
-        return "";
-    }
 }

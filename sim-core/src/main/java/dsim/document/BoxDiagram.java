@@ -50,9 +50,4 @@ public record BoxDiagram(String title, String caption, ImmutableList<Box> boxes,
         ARROW,
         DASHED_ARROW
     }
-
-    @Override
-    public String key() {
-        return "";
-    }
 }

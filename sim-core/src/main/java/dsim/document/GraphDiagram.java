@@ -28,9 +28,4 @@ public record GraphDiagram(String title, List<Node> nodes) implements Section {
      * @param neighbours by position; it is enough if one end lists a link
      */
     public record Node(String name, State state, ImmutableIntArray neighbours) {}
-
-    @Override
-    public String key() {
-        return "";
-    }
 }

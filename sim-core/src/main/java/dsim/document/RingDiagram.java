@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableList;
  * Nodes on a circle, links between them, and one route. HTML draws it; other formats leave it out, so a table beside it
  * holds the data.
  *
- * @param title see {@link Section#title}
  * @param caption what the reader should notice; may be empty
  * @param nodes clockwise
  * @param links of all nodes, which the legend calls by {@code linkName}
@@ -35,9 +34,4 @@ public record RingDiagram(
 
     /** A link from one node to another, by position. */
     public record Link(int from, int to) {}
-
-    @Override
-    public String key() {
-        return "";
-    }
 }

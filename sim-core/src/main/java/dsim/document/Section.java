@@ -19,7 +19,9 @@ public sealed interface Section
      * The name of this section in JSON, unique within the report and stable across versions, such as {@code checks}.
      * Empty: the section is not in JSON; but facts with an empty key become members of the report's object itself.
      */
-    String key();
+    default String key() {
+        return "";
+    }
 
     /**
      * Returns the heading of this section. Facts and paragraphs may do without one; other sections without one are not

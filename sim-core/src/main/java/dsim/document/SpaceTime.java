@@ -7,14 +7,11 @@ import com.google.common.collect.ImmutableMap;
  * The data of a space-time diagram: a row for each node, time runs to the right, an arrow for each message. HTML draws
  * it; other formats leave it out.
  *
- * @param title see {@link Section#title}
  * @param caption what the reader should notice, and what is left out; may be empty
  * @param nodes from top to bottom
  * @param kinds of events, such as {@code send}
  * @param names of message types, and reasons why messages were dropped
  * @param texts the contents of messages, timers and observations
- * @param spans states that last
- * @param marks instants that the reader should find
  * @param endNanos when the run ended
  * @param events in the order in which they happened, as named columns of varints; these refer to the lists above by
  *     position
@@ -63,10 +60,5 @@ public record SpaceTime(
                 endNanos,
                 events,
                 ImmutableMap.of());
-    }
-
-    @Override
-    public String key() {
-        return "";
     }
 }
