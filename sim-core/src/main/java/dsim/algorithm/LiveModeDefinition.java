@@ -66,13 +66,9 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
     }
 
     private final Builder<C, M, O> parts;
-    private final ImmutableList<Alias> aliases;
-    private final ImmutableList<SectionFile> files;
 
     private LiveModeDefinition(Builder<C, M, O> parts) {
         this.parts = parts;
-        this.aliases = parts.aliases.build();
-        this.files = parts.files.build();
     }
 
     public Command command() {
@@ -93,11 +89,11 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
     }
 
     public ImmutableList<Alias> aliases() {
-        return aliases;
+        return parts.aliases.build();
     }
 
     public ImmutableList<SectionFile> files() {
-        return files;
+        return parts.files.build();
     }
 
     /**

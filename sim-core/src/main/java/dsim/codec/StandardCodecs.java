@@ -61,14 +61,14 @@ final class StandardCodecs {
                             ImmutableIntArray.class,
                             INT,
                             value -> ((ImmutableIntArray) value).asList(),
-                            elements -> ImmutableIntArray.copyOf(Ints.toArray(numbers(elements)))))
+                            elements -> ImmutableIntArray.copyOf(Ints.toArray(typed(elements)))))
             .put(
                     ImmutableLongArray.class,
                     new CollectionCodec(
                             ImmutableLongArray.class,
                             LONG,
                             value -> ((ImmutableLongArray) value).asList(),
-                            elements -> ImmutableLongArray.copyOf(Longs.toArray(numbers(elements)))))
+                            elements -> ImmutableLongArray.copyOf(Longs.toArray(typed(elements)))))
             .buildOrThrow();
 
     private static Schema scalar(Class<?> primitive) {
@@ -160,7 +160,7 @@ final class StandardCodecs {
                     requireNaturalOrder(set.comparator());
                     return set.asList();
                 },
-                elements -> ImmutableSortedSet.copyOf(comparables(elements)));
+                elements -> ImmutableSortedSet.copyOf(StandardCodecs.<Comparable<Object>>typed(elements)));
     }
 
     static Schema map(Schema key, Schema value) {
@@ -168,7 +168,7 @@ final class StandardCodecs {
                 ImmutableMap.class,
                 entry(key, value),
                 map -> ((ImmutableMap<?, ?>) map).entrySet().asList(),
-                entries -> ImmutableMap.copyOf(StandardCodecs.<Object>entries(entries)));
+                entries -> ImmutableMap.copyOf(StandardCodecs.<Map.Entry<Object, Object>>typed(entries)));
     }
 
     static Schema sortedMap(Schema key, Schema value) {
@@ -180,7 +180,7 @@ final class StandardCodecs {
                     requireNaturalOrder(map.comparator());
                     return map.entrySet().asList();
                 },
-                entries -> ImmutableSortedMap.copyOf(StandardCodecs.<Comparable<Object>>entries(entries)));
+                entries -> ImmutableSortedMap.copyOf(StandardCodecs.<Map.Entry<Object, Object>>typed(entries)));
     }
 
     private static Schema entry(Schema key, Schema value) {
@@ -201,17 +201,7 @@ final class StandardCodecs {
     }
 
     @SuppressWarnings("unchecked")
-    private static <N extends Number> List<N> numbers(List<Object> elements) {
-        return (List<N>) (List<?>) elements;
-    }
-
-    @SuppressWarnings("unchecked")
-    private static List<Comparable<Object>> comparables(List<Object> elements) {
-        return (List<Comparable<Object>>) (List<?>) elements;
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <K> List<Map.Entry<K, Object>> entries(List<Object> elements) {
-        return (List<Map.Entry<K, Object>>) (List<?>) elements;
+    private static <E> List<E> typed(List<Object> elements) {
+        return (List<E>) elements;
     }
 }

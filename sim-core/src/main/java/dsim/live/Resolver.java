@@ -8,6 +8,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -79,15 +80,13 @@ final class Resolver {
         if (literal.isPresent()) {
             return ImmutableList.of(literal.get());
         }
-        ImmutableList.Builder<InetSocketAddress> found = ImmutableList.builder();
         try {
-            for (InetAddress each : InetAddress.getAllByName(address.host())) {
-                found.add(new InetSocketAddress(each, address.port()));
-            }
+            return Arrays.stream(InetAddress.getAllByName(address.host()))
+                    .map(each -> new InetSocketAddress(each, address.port()))
+                    .collect(ImmutableList.toImmutableList());
         } catch (UnknownHostException e) {
             return ImmutableList.of();
         }
-        return found.build();
     }
 
     /** The address of a socket, with its IP address as the host. */

@@ -4,9 +4,9 @@ import dsim.actor.Storage;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -24,8 +24,8 @@ final class StorageThread {
     private final Consumer<Throwable> failed;
     private final Map<LiveNode, Storage<Object>> storages = new HashMap<>();
     private final Semaphore free = new Semaphore(PENDING_MAX);
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DefaultThreadFactory("dsim-storage", true));
+    private final ExecutorService thread =
+            Executors.newFixedThreadPool(1, new DefaultThreadFactory("dsim-storage", true));
 
     /**
      * No storages yet. All callbacks run on the storage thread.

@@ -2,12 +2,14 @@ package dsim.live;
 
 import io.netty.channel.EventLoop;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,26 +24,15 @@ final class TimerQueue {
     /** Due timers wait for at most this many turns of the event loop, so that a flood of input cannot starve them. */
     private static final int TURNS_MAX = 8;
 
-    private record Entry(long dueNanos, long order, LiveNode node, long number) implements Comparable<Entry> {
-        @Override
-        public int compareTo(Entry other) {
-            return dueNanos != other.dueNanos
-                    ? Long.compare(dueNanos, other.dueNanos)
-                    : Long.compare(order, other.order);
-        }
-    }
+    private record Entry(long dueNanos, long order, LiveNode node, long number) {}
 
     private record Key(LiveNode node, long number) {}
 
-    /** Handles a timer that is due. */
-    interface Handler {
-        void fire(LiveNode node, long number);
-    }
-
     private final EventLoop loop;
     private final LongSupplier nanos;
-    private final Handler handler;
-    private final TreeSet<Entry> entries = new TreeSet<>();
+    private final ObjLongConsumer<LiveNode> onDue;
+    private final TreeSet<Entry> entries =
+            new TreeSet<>(Comparator.comparingLong(Entry::dueNanos).thenComparingLong(Entry::order));
     private final Map<Key, Entry> byKey = new HashMap<>();
     private long set;
     private long steps;
@@ -50,10 +41,10 @@ final class TimerQueue {
     private long wakeAt = Long.MAX_VALUE;
     private @Nullable Future<?> wake;
 
-    TimerQueue(EventLoop loop, LongSupplier nanos, Handler handler) {
+    TimerQueue(EventLoop loop, LongSupplier nanos, ObjLongConsumer<LiveNode> onDue) {
         this.loop = loop;
         this.nanos = nanos;
-        this.handler = handler;
+        this.onDue = onDue;
     }
 
     void set(LiveNode node, long number, long dueNanos) {
@@ -121,7 +112,7 @@ final class TimerQueue {
         while (!entries.isEmpty() && entries.first().dueNanos() <= wokenAt) {
             Entry entry = entries.pollFirst();
             byKey.remove(new Key(entry.node(), entry.number()));
-            handler.fire(entry.node(), entry.number());
+            onDue.accept(entry.node(), entry.number());
         }
         isAwake = false;
         wakeAt = Long.MAX_VALUE;
