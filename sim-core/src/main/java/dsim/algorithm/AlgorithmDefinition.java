@@ -255,7 +255,6 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.narrator.map(Supplier::get).orElse(event -> Optional.empty());
     }
 
-    /** Whether the description has set a narrator. */
     public boolean hasNarrator() {
         return parts.narrator.isPresent();
     }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
  * @param word the name of the command; it begins with the name of the algorithm's folder, such as {@code torrent-make}
  * @param summary what it does, in one line without a full stop
  * @param options a record whose components are annotated with {@link Param}
- * @param action does the work
  */
 public record Tool<O extends Record>(String word, String summary, Class<O> options, Action<O> action) {
 

@@ -17,7 +17,6 @@ final class HistorySearch {
 
     private static final long COST_OF_CALL = 10;
 
-    /** The result of a test. */
     enum Result {
         EXPLAINED,
         CONTRADICTORY,

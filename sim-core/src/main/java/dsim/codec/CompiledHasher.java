@@ -15,7 +15,6 @@ import java.util.Objects;
  * <p>A hasher is generated only for frequent message types, because generating a class for each rare type would slow
  * down the start.
  *
- * @param type the record type
  * @param accessors one for each component: {@code (type) component}
  */
 record CompiledHasher(Class<?> type, ImmutableList<MethodHandle> accessors) implements RecordCodec.HasherFactory {

@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param closing the short answer ends with these sections, so that they neither scroll off the screen nor are left out
  * @param foldAfter a page shows the sections after this section only when the reader unfolds them
  * @param failure the failed check that each figure names
- * @param wishes the wishes that need no value
  */
 public record Presentation(
         ImmutableMap<Status, String> verdictWords,

@@ -6,13 +6,9 @@ import com.google.common.collect.ImmutableSet;
 /**
  * The data of a timeline: a lane for each node, spans for states, marks for what happens at an instant.
  *
- * @param key see {@link Section#key}
- * @param title see {@link Section#title}
  * @param caption what the reader should notice; may be empty
  * @param axis of time
  * @param lanes from top to bottom
- * @param spans states that last
- * @param marks instants
  */
 public record Timeline(
         String key,
@@ -46,7 +42,6 @@ public record Timeline(
         return new Builder(key, title, axis);
     }
 
-    /** Collects the parts of a timeline. */
     public static final class Builder {
 
         private final String key;

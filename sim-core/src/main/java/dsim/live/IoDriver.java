@@ -14,7 +14,6 @@ interface IoDriver {
     /** Connects to {@link Connection#socket}. The node is notified later if that fails. */
     OutboundChannel connect(LiveNode node, Connection connection);
 
-    /** Sends a datagram. */
     void send(LiveNode node, Address to, byte[] datagram);
 
     /** Sends a datagram to another node of the host, at a time since the run began. */

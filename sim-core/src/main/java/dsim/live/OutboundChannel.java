@@ -9,6 +9,5 @@ interface OutboundChannel {
     /** Closes the connection after everything written before. */
     void finish();
 
-    /** Resets the connection. */
     void reset();
 }

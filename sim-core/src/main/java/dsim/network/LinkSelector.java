@@ -77,7 +77,6 @@ public sealed interface LinkSelector {
     /** The links between nodes of different blocks. */
     record Across(ImmutableList<NodeSet> blocks) implements LinkSelector {
 
-        /** Checks the blocks. */
         public Across {
             if (blocks.size() < 2) {
                 throw new IllegalArgumentException("a partition needs at least 2 blocks, not " + blocks.size());

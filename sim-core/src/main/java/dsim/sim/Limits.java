@@ -16,7 +16,6 @@ public record Limits(long events, long eventsPerInstant, int pending, int frameB
     /** Ten million events, also at one instant; {@link #PENDING_MAX} pending; 1 MiB a message. */
     public static final Limits DEFAULT = new Limits(10_000_000, 10_000_000, PENDING_MAX, 1 << 20);
 
-    /** Checks that all are positive. */
     public Limits {
         if (events < 1 || eventsPerInstant < 1 || pending < 1 || frameBytes < 1) {
             throw new IllegalArgumentException("limits must be positive, but one of " + events + ", " + eventsPerInstant

@@ -40,11 +40,6 @@ final class MessageIds {
     private int[] counts = new int[0];
     private int countings;
 
-    /**
-     * No ids yet.
-     *
-     * @param nodes how many nodes there are
-     */
     MessageIds(int nodes) {
         this.nodes = nodes;
     }

@@ -25,7 +25,6 @@ final class PeerMaps<V> {
         return map;
     }
 
-    /** Removes the map of a node. */
     void remove(SimNode node) {
         if (node.index < byNode.size()) {
             byNode.set(node.index, null);
