@@ -1,6 +1,7 @@
 package dsim.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dsim.document.Numbers;
 import dsim.scenarios.cli.console.ExitCode;
@@ -10,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -163,6 +166,26 @@ class AlphaReportTest {
     @Test
     void printsAtMostSixtyLinesByDefault() {
         assertThat(measure("--details").lines()).hasSizeLessThanOrEqualTo(60);
+    }
+
+    /** The published claim begins at about 20 peers, and only the rule capped-random comes near its values. */
+    @Test
+    void explainsTheClaimWithTheUsualFitOfTheCappedRule() {
+        measure("--rules capped-random,uniform --sizes 10,100 --seeds 1..2 --bootstrap 0");
+
+        JsonNode report = JsonMapper.shared().readTree(directory.resolve("a.json"));
+        JsonNode capped = rows().valueStream()
+                .filter(row -> row.required("rule").asString().equals("capped-random"))
+                .filter(row -> row.required("peers").asInt() == 100)
+                .findFirst()
+                .orElseThrow();
+        List<MatchResult> quoted = Pattern.compile("([\\d.]+) at N = (\\d+)")
+                .matcher(report.required("claim").toString())
+                .results()
+                .toList();
+        assertThat(quoted).extracting(each -> each.group(2)).containsExactly("100");
+        assertThat(Double.parseDouble(quoted.get(0).group(1)))
+                .isCloseTo(capped.required("alphaUsual").asDouble(), within(0.005));
     }
 
     private String measure(String arguments) {
