@@ -79,12 +79,7 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
     private final PendingTimer<Timer> timer;
     private final LeaderProbes<BullyMessage, Timer> probes;
 
-    /**
-     * Creates a node.
-     *
-     * @param self its id
-     * @param electorate all nodes of the election, this one included
-     */
+    /** Creates a node of an electorate, which includes the node itself. */
     BullyElection(ProcessId self, Electorate electorate, Bully.Config config, Context<BullyMessage, Timer> context) {
         this.self = self;
         this.electorate = electorate;

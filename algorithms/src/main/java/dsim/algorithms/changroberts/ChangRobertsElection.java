@@ -39,12 +39,7 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
     private final KnownLeader leader;
     private final Strangers strangers;
 
-    /**
-     * Creates a node.
-     *
-     * @param self its id
-     * @param electorate all nodes in the order of the ring, this one included
-     */
+    /** The electorate lists all nodes in the order of the ring, including this node. */
     ChangRobertsElection(
             ProcessId self,
             Electorate electorate,

@@ -16,11 +16,7 @@ final class Tokens {
     private int from;
     private int to;
 
-    /**
-     * A pickle from its start.
-     *
-     * @param limit of the bytes of the whole pickle
-     */
+    /** Begins at the start of a pickle, which may have at most {@code limit} bytes. */
     Tokens(int limit, boolean isDataOnly) {
         this.isDataOnly = isDataOnly;
         this.limit = limit;

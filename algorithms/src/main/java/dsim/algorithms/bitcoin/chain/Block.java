@@ -40,7 +40,6 @@ public record Block(BlockHeader header, ImmutableList<Transaction> transactions)
         return transactions.stream().limit(1).filter(Transaction::isCoinbase).findFirst();
     }
 
-    /** The ids of the transactions. */
     public ImmutableList<Hash256> txids() {
         return transactions.stream().map(Transaction::txid).collect(ImmutableList.toImmutableList());
     }

@@ -24,8 +24,6 @@ public sealed interface BitcoinMessage {
      * @param protocol version of the protocol
      * @param services offered by the sender, one bit each
      * @param time clock of the sender, in seconds since 1970
-     * @param receiver address of the receiver
-     * @param sender address of the sender
      * @param nonce random number, by which a node notices that it has connected to itself
      * @param userAgent name of the program, one character per byte
      * @param startHeight height of the sender's tip

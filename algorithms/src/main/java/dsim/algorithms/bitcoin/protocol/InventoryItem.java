@@ -6,7 +6,6 @@ import dsim.algorithms.bitcoin.chain.Hash256;
  * A block or transaction that a node announces or requests.
  *
  * @param type {@link #TX}, {@link #BLOCK} or another type
- * @param hash of the block or transaction
  */
 public record InventoryItem(int type, Hash256 hash) {
 

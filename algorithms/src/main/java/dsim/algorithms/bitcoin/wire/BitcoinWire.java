@@ -24,8 +24,6 @@ import java.util.Optional;
  * <p>Invalid bytes become an {@link InvalidFrame}, and the connection stays open: the actor decides. After a wrong
  * checksum or a malformed payload, decoding continues with the next frame; after other errors, all available bytes are
  * skipped.
- *
- * @param network determines the magic
  */
 public record BitcoinWire(BitcoinNetwork network) implements Transport<BitcoinMessage> {
 

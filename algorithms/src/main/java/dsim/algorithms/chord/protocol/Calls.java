@@ -41,11 +41,7 @@ final class Calls {
 
     private long latest;
 
-    /**
-     * Creates the requests of a node.
-     *
-     * @param isConnectionPerCall whether each request needs a connection of its own
-     */
+    /** With {@code isConnectionPerCall}, each request gets a connection of its own. */
     Calls(
             Context<ChordMessage, Timer> context,
             Duration answerWithin,

@@ -32,12 +32,7 @@ final class ClockDiscipline<T> {
     private Duration claimedAt = Duration.ZERO;
     private double maxDrift;
 
-    /**
-     * Creates a discipline.
-     *
-     * @param sampleTimer when it fires, {@link #sample} is to be called
-     * @param slewTimer when it fires, {@link #slew} is to be called
-     */
+    /** Call {@link #sample} when {@code sampleTimer} fires, and {@link #slew} when {@code slewTimer} fires. */
     ClockDiscipline(Context<?, T> context, Adjustment adjustment, T sampleTimer, T slewTimer) {
         this.context = context;
         this.adjustment = adjustment;

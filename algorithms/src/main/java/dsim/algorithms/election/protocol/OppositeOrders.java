@@ -25,11 +25,7 @@ public final class OppositeOrders {
     private final Consumer<Address> tell;
     private final Map<Address, Duration> toldAt = new HashMap<>();
 
-    /**
-     * Creates the list of one node.
-     *
-     * @param tell sends a member a message from which it can see this node's order
-     */
+    /** {@code tell} sends a member a message from which the member can see this node's order. */
     public OppositeOrders(IdOrder order, Context<?, ?> context, Consumer<Address> tell) {
         this.order = order;
         this.context = context;

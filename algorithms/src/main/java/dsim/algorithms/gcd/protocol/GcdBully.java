@@ -80,11 +80,7 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     private boolean isFeigning;
 
-    /**
-     * Creates a member.
-     *
-     * @param self its identity
-     */
+    
     GcdBully(ProcessId self, GcdBullyConfig config, Context<GroupMessage, Timer> context) {
         this.self = self;
         this.config = config;

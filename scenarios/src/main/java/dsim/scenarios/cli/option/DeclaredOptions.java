@@ -15,11 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/**
- * The options and arguments that a record declares.
- *
- * @param <O> the record
- */
+/** The options and arguments that a record declares. */
 public final class DeclaredOptions<O extends Record> {
 
     /** Begins the value of an option that takes the one of another option; see {@link dsim.algorithm.Param#bare}. */
@@ -28,11 +24,7 @@ public final class DeclaredOptions<O extends Record> {
     private final Class<O> record;
     private final ImmutableMap<ArgSpec, ParamOption> options;
 
-    /**
-     * Adds the options of a record to a command.
-     *
-     * @param spec the command
-     */
+    /** Adds the options of a record to a command. */
     public DeclaredOptions(Class<O> record, CommandSpec spec) {
         this.record = record;
         this.options = ParamOption.of(record).stream()

@@ -21,7 +21,6 @@ public final class PlaygroundOption {
                     "Puts the simulator into the HTML report, so that its reader can change the run in a browser.")
     private boolean isLive;
 
-    /** Whether it is given. */
     public boolean isAsked() {
         return isLive;
     }

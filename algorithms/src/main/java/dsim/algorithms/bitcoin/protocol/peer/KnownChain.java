@@ -21,11 +21,7 @@ public final class KnownChain {
     private final ImmutableList<BigInteger> work;
     private final ChainCoins coins = ChainCoins.ofWholeChain();
 
-    /**
-     * A chain.
-     *
-     * @param blocks by height; each links to the one before
-     */
+    /** The blocks are given by height, and each block links to the block before it. */
     KnownChain(BitcoinNetwork network, ImmutableList<Block> blocks) {
         this.network = network;
         this.blocks = blocks;
