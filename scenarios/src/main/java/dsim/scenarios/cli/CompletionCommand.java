@@ -13,13 +13,7 @@ import picocli.CommandLine.Command;
             "Load it with: source <(dsim completion)"
         },
         mixinStandardHelpOptions = true)
-final class CompletionCommand implements Runnable {
-
-    private final Console console;
-
-    CompletionCommand(Console console) {
-        this.console = console;
-    }
+record CompletionCommand(Console console) implements Runnable {
 
     @Override
     public void run() {

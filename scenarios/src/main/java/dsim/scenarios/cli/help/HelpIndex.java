@@ -151,14 +151,10 @@ public final class HelpIndex {
                 merged.computeIfAbsent(everybodys, key -> new ArrayList<>()).addAll(word.algorithms());
             }
         }
-        return merged.entrySet().stream()
-                .map(entry -> new Word(
-                        entry.getKey().sort(),
-                        entry.getKey().name(),
-                        ImmutableList.copyOf(entry.getValue()),
-                        entry.getKey().doc(),
-                        entry.getKey().example()))
-                .collect(ImmutableList.toImmutableList());
+        ImmutableList.Builder<Word> all = ImmutableList.builder();
+        merged.forEach((word, of) ->
+                all.add(new Word(sort, word.name(), ImmutableList.copyOf(of), word.doc(), word.example())));
+        return all.build();
     }
 
     /** The names of a category that an algorithm defines. */

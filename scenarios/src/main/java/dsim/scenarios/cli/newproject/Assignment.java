@@ -3,12 +3,10 @@ package dsim.scenarios.cli.newproject;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.io.Resources;
 import dsim.algorithms.bitcoin.protocol.peer.MainBlocks;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.MissingResourceException;
@@ -83,6 +81,6 @@ enum Assignment {
     }
 
     private static String resource(String name) throws IOException {
-        return Resources.toString(Resources.getResource(Assignment.class, "python/" + name), StandardCharsets.UTF_8);
+        return NewDirectory.template("python/" + name);
     }
 }

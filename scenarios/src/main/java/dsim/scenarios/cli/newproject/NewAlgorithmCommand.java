@@ -4,13 +4,11 @@ import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.workspace.BuildVersion;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -91,9 +89,7 @@ public final class NewAlgorithmCommand implements Callable<Integer> {
                 .put("src/test/java/" + packageName(name) + "/" + type + "Test.java", "Test.java.txt")
                 .buildOrThrow();
         for (Map.Entry<String, String> file : files.entrySet()) {
-            String template = Resources.toString(
-                    Resources.getResource(NewAlgorithmCommand.class, "algorithm/" + file.getValue()),
-                    StandardCharsets.UTF_8);
+            String template = NewDirectory.template("algorithm/" + file.getValue());
             write(
                     project.resolve(file.getKey()),
                     template.replace("#name#", name)

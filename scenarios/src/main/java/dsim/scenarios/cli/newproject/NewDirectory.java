@@ -2,10 +2,12 @@ package dsim.scenarios.cli.newproject;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -42,6 +44,11 @@ record NewDirectory(Console console, Path name) {
      */
     void update(Content content) {
         write(content, "written");
+    }
+
+    /** The text of a resource of this package. */
+    static String template(String resource) throws IOException {
+        return Resources.toString(Resources.getResource(NewDirectory.class, resource), StandardCharsets.UTF_8);
     }
 
     private Path path() {

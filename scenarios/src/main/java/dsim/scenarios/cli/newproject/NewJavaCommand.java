@@ -3,12 +3,9 @@ package dsim.scenarios.cli.newproject;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.workspace.UsageException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -66,13 +63,12 @@ public final class NewJavaCommand implements Callable<Integer> {
             repository.writeTo(project.resolve(NewLibraryCommand.DIRECTORY));
             for (String file : LIBRARY_FILES) {
                 Path target = project.resolve(file);
-                URL resource = Resources.getResource(NewJavaCommand.class, "java/library/" + target.getFileName());
+                String template = NewDirectory.template("java/library/" + target.getFileName());
                 MoreFiles.createParentDirectories(target);
                 Files.writeString(
                         target,
-                        Resources.toString(resource, StandardCharsets.UTF_8)
-                                .replace(
-                                        "#library#", NewLibraryCommand.snippet().indent(2)));
+                        template.replace(
+                                "#library#", NewLibraryCommand.snippet().indent(2)));
             }
         });
         console.out().println(name + ": created. Build it, then look for the defect of its library:");

@@ -1,11 +1,9 @@
 package dsim.scenarios.cli.newproject;
 
-import com.google.common.io.Resources;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.ExitCode;
 import dsim.scenarios.workspace.BuildVersion;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -53,8 +51,6 @@ public final class NewLibraryCommand implements Callable<Integer> {
 
     /** The lines that a {@code pom.xml} needs to use the repository. */
     static String snippet() throws IOException {
-        return Resources.toString(
-                        Resources.getResource(NewLibraryCommand.class, "library/library.xml"), StandardCharsets.UTF_8)
-                .replace("#version#", BuildVersion.number());
+        return NewDirectory.template("library/library.xml").replace("#version#", BuildVersion.number());
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.ParseResult;
  * The options that every command has for the form of its text. A command that an algorithm declares may have an option
  * of its own with one of these names; that option is left to it.
  */
-public final class ScreenOptions implements IExecutionStrategy {
+public record ScreenOptions(Screen screen, IExecutionStrategy execution) implements IExecutionStrategy {
 
     private static final String DETAILS = "--details";
     private static final String BRIEF = "--brief";
@@ -21,14 +21,6 @@ public final class ScreenOptions implements IExecutionStrategy {
 
     /** Marks the options of this class. */
     private static final String KEY = "screen";
-
-    private final Screen screen;
-    private final IExecutionStrategy execution;
-
-    private ScreenOptions(Screen screen, IExecutionStrategy execution) {
-        this.screen = screen;
-        this.execution = execution;
-    }
 
     /** Adds the options to all commands below one. They are applied to the screen before a command runs. */
     public static void addTo(CommandLine line, Screen screen, IExecutionStrategy execution) {

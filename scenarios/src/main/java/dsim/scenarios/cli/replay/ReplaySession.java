@@ -89,16 +89,13 @@ public final class ReplaySession implements Closeable {
             return OptionalInt.empty();
         }
         narration.print();
-        show(moment.report(
-                verified.get(),
-                story.nodes(scenario),
-                watchers.player(verified.get().run())));
+        files.show(
+                console,
+                moment.report(
+                        verified.get(),
+                        story.nodes(scenario),
+                        watchers.player(verified.get().run())));
         return OptionalInt.of(ExitCode.OK);
-    }
-
-    private void show(Document report) {
-        files.print(console, report);
-        files.write(report);
     }
 
     public int replay(Path given, RecordedRun run) throws IOException, BrokenRecordException {
@@ -145,7 +142,7 @@ public final class ReplaySession implements Closeable {
         long wallMillis = Duration.ofNanos(console.clock().read() - begun).toMillis();
         endRun();
         if (!run.isIdentical()) {
-            show(ReplayReport.of(run, Divergence.of(run).orElseThrow()));
+            files.show(console, ReplayReport.of(run, Divergence.of(run).orElseThrow()));
             return ExitCode.DIVERGED;
         }
         Document report;
@@ -166,8 +163,7 @@ public final class ReplaySession implements Closeable {
             text = text.withNext(Iterables.concat(FailureAdvice.commands(console, given, result), text.next()));
         }
         files.print(console, files.isJson() ? data : story.below(console, text, result));
-        files.write(figures.map(collector -> collector.addTo(data, run.result().run()))
-                .orElse(data));
+        files.write(figures.map(collector -> collector.addTo(data, result)).orElse(data));
         return ExitCode.OK;
     }
 
@@ -186,7 +182,7 @@ public final class ReplaySession implements Closeable {
             if (run.stored().isModified()) {
                 throw new BrokenRecordException("the record was modified");
             }
-            show(ReplayReport.ofStored(run, e));
+            files.show(console, ReplayReport.ofStored(run, e));
             throw e;
         }
     }
