@@ -1,6 +1,7 @@
 package dsim.algorithms.pickle;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Bytes;
 import dsim.actor.ByteString;
 import dsim.codec.MalformedMessageException;
 import java.math.BigInteger;
@@ -9,6 +10,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +154,8 @@ final class PickleMachine {
     }
 
     private Part global(String module, String name) throws MalformedMessageException {
-        return new Part.Settled(new Pickled.Global(module, name), checkedSize(1L + module.length() + name.length()), 1);
+        int size = Part.checkedSize(1L + module.length() + name.length(), limits);
+        return new Part.Settled(new Pickled.Global(module, name), size, 1);
     }
 
     private String popText() throws MalformedMessageException {
@@ -201,7 +204,7 @@ final class PickleMachine {
     }
 
     private void push(Pickled atom, int length) throws MalformedMessageException {
-        push(new Part.Settled(atom, checkedSize(1L + length), 1));
+        push(new Part.Settled(atom, Part.checkedSize(1L + length, limits), 1));
     }
 
     private void text(String value) throws MalformedMessageException {
@@ -366,17 +369,9 @@ final class PickleMachine {
 
     /** Little-endian; an empty operand is zero. */
     private BigInteger twosComplement() {
-        int length = tokens.to() - tokens.from();
-        byte[] bigEndian = new byte[length + 1];
-        for (int i = 0; i < length; i++) {
-            bigEndian[length - i] = pickle[tokens.from() + i];
-        }
-        bigEndian[0] = (byte) (length > 0 && bigEndian[1] < 0 ? -1 : 0);
-        return new BigInteger(bigEndian);
-    }
-
-    private int checkedSize(long size) throws MalformedMessageException {
-        return Part.checkedSize(size, limits);
+        byte[] bytes = Arrays.copyOfRange(pickle, tokens.from(), tokens.to());
+        Bytes.reverse(bytes);
+        return bytes.length == 0 ? BigInteger.ZERO : new BigInteger(bytes);
     }
 
     private MalformedMessageException refusal(String why) {

@@ -70,7 +70,7 @@ public final class PickleWriter {
     }
 
     private void write(Pickled value) {
-        put(out, Opcode.PROTO);
+        out.putByte(Opcode.PROTO.code);
         out.putByte(protocol);
         save(value);
         put(Opcode.STOP);
@@ -259,11 +259,7 @@ public final class PickleWriter {
     // ---- bytes
 
     private void put(Opcode opcode) {
-        put(body, opcode);
-    }
-
-    private static void put(ByteSink sink, Opcode opcode) {
-        sink.putByte(opcode.code);
+        body.putByte(opcode.code);
     }
 
     private void putCount(Opcode byOne, Opcode byFour, int count) {
@@ -279,7 +275,7 @@ public final class PickleWriter {
 
     private void endFrame() {
         if (protocol >= 4 && body.length() >= FRAME_LEAST) {
-            put(out, Opcode.FRAME);
+            out.putByte(Opcode.FRAME.code);
             out.putLong(Long.reverseBytes(body.length()));
         }
         flush();

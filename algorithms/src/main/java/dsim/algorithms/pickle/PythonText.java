@@ -2,6 +2,7 @@ package dsim.algorithms.pickle;
 
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Bytes;
 import dsim.algorithms.pickle.Pickled.Bool;
 import dsim.algorithms.pickle.Pickled.Dict;
 import dsim.algorithms.pickle.Pickled.Int;
@@ -74,8 +75,19 @@ public final class PythonText {
 
     /** {@code repr} of bytes: {@code b'\x80abc'}. */
     public static String repr(byte[] bytes) {
-        StringBuilder out = new StringBuilder();
-        write(bytes, out);
+        char quote = Bytes.contains(bytes, (byte) '\'') && !Bytes.contains(bytes, (byte) '"') ? '"' : '\'';
+        StringBuilder out = new StringBuilder("b").append(quote);
+        for (byte each : bytes) {
+            int code = each & 0xff;
+            if (code == quote || code == '\\') {
+                out.append('\\').append((char) code);
+            } else if (code >= ' ' && code < 0x7f) {
+                out.append((char) code);
+            } else {
+                escape(code, out);
+            }
+        }
+        out.append(quote);
         return out.toString();
     }
 
@@ -91,7 +103,7 @@ public final class PythonText {
         } else if (value instanceof Text text) {
             write(text.value(), out);
         } else if (value instanceof Pickled.Bytes bytes) {
-            write(bytes.value().toByteArray(), out);
+            out.append(repr(bytes.value().toByteArray()));
         } else if (value instanceof Tuple tuple) {
             writeAll(tuple.items(), out.append('('), length);
             out.append(tuple.items().size() == 1 ? ",)" : ")");
@@ -194,28 +206,6 @@ public final class PythonText {
                 escape(character, out);
             }
         });
-        out.append(quote);
-    }
-
-    private static void write(byte[] bytes, StringBuilder out) {
-        boolean hasSingle = false;
-        boolean hasDouble = false;
-        for (byte each : bytes) {
-            hasSingle |= each == '\'';
-            hasDouble |= each == '"';
-        }
-        char quote = hasSingle && !hasDouble ? '"' : '\'';
-        out.append('b').append(quote);
-        for (byte each : bytes) {
-            int code = each & 0xff;
-            if (code == quote || code == '\\') {
-                out.append('\\').append((char) code);
-            } else if (code >= ' ' && code < 0x7f) {
-                out.append((char) code);
-            } else {
-                escape(code, out);
-            }
-        }
         out.append(quote);
     }
 

@@ -23,17 +23,14 @@ final class ClientRequests {
     private final IdSpace space;
     private final boolean separatesKeys;
     private final Calls calls;
+    /** Sends the requests to owners. */
     private final Peer self;
+
     private final Lookup lookup;
 
     /** The identifier of a key, where it is not the hash. */
     private final Function<String, Optional<BigInteger>> givenId;
 
-    /**
-     * Creates the part of a node or a client that carries out requests.
-     *
-     * @param self sends the requests to owners
-     */
     ClientRequests(IdSpace space, Calls calls, Peer self, Lookup lookup) {
         this(space, calls, self, lookup, key -> Optional.empty(), false);
     }

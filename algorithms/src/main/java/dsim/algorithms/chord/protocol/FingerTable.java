@@ -70,11 +70,7 @@ final class FingerTable {
     }
 
     void remove(Peer peer) {
-        for (int k = 0; k < fingers.length; k++) {
-            if (fingers[k].equals(peer)) {
-                fingers[k] = self;
-            }
-        }
+        Arrays.setAll(fingers, k -> fingers[k].equals(peer) ? self : fingers[k]);
     }
 
     void clear() {

@@ -88,13 +88,9 @@ public final class Electorate {
 
     private static ImmutableList<Member> members(
             ImmutableList<Address> nodes, ImmutableMap<Address, ProcessId> identities) {
-        ImmutableList.Builder<Member> members = ImmutableList.builder();
-        int number = 0;
-        for (Address node : nodes) {
-            number++;
-            members.add(new Member(identities.getOrDefault(node, ProcessId.of(number)), node));
-        }
-        return members.build();
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> new Member(identities.getOrDefault(nodes.get(i), ProcessId.of(i + 1L)), nodes.get(i)))
+                .collect(ImmutableList.toImmutableList());
     }
 
     public IdOrder order() {

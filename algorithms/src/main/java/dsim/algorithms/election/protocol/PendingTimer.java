@@ -29,10 +29,8 @@ public final class PendingTimer<T> {
     }
 
     public void cancel() {
-        if (timer.isPresent()) {
-            context.cancelTimer(timer.get());
-            timer = Optional.empty();
-        }
+        timer.ifPresent(context::cancelTimer);
+        timer = Optional.empty();
     }
 
     /** To be called when the timer has fired. */

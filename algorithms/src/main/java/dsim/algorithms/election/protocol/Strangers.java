@@ -29,10 +29,8 @@ public final class Strangers {
     private final Set<Address> differing = new HashSet<>();
 
     /**
-     * Creates the filter of one node.
-     *
-     * @param onDifference gets each node whose identities turn out to differ. That node notices the mistake only if it
-     *     is sent an identity.
+     * {@code onDifference} gets each node whose identities turn out to differ. That node notices the mistake only if it
+     * is sent an identity.
      */
     public Strangers(Electorate electorate, Context<?, ?> context, Consumer<Address> onDifference) {
         this.onDifference = onDifference;

@@ -80,7 +80,6 @@ public final class GcdBully implements Actor<GroupMessage, GcdBully.Timer> {
 
     private boolean isFeigning;
 
-    
     GcdBully(ProcessId self, GcdBullyConfig config, Context<GroupMessage, Timer> context) {
         this.self = self;
         this.config = config;

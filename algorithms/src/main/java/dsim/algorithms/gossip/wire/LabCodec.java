@@ -54,11 +54,7 @@ public final class LabCodec implements Codec<LabMessage> {
     private Optional<Boolean> hasLengths = Optional.empty();
     private boolean isListExpected;
 
-    /**
-     * A codec for a new connection.
-     *
-     * @param dialect tried first
-     */
+    /** A codec for a new connection, which tries {@code dialect} first. */
     public LabCodec(Dialect dialect, Address self) {
         this(dialect, self, false);
     }

@@ -84,7 +84,7 @@ final class FetchBlock implements PeerTask {
     public void onVersion(Version theirs) {
         int height = theirs.startHeight();
         if (height < wanted) {
-            connection.fail(Failure.TOO_SHORT, "its chain ends at height " + height + ", below " + wanted);
+            endsAt(height);
         } else if (!theirs.offers(Version.SERVES_BLOCKS)
                 && !(theirs.offers(Version.SERVES_LAST_BLOCKS) && height - wanted < KEPT_BY_PRUNED)) {
             connection.fail(
@@ -195,12 +195,15 @@ final class FetchBlock implements PeerTask {
                 next = Optional.of(header);
             }
         }
+        onChainExtended(headers.size() < Headers.LIMIT, this::requestHeaders);
+    }
+
+    private void onChainExtended(boolean isTip, Runnable requestMore) {
         context.emit(new ClientObservation.ChainKnown(connection.peer(), chain.height()));
-        boolean isTip = headers.size() < Headers.LIMIT;
         if (chain.height() > wanted || (chain.height() == wanted && isTip)) {
             requestBlock();
         } else {
-            requestHeaders();
+            requestMore.run();
         }
     }
 
@@ -250,13 +253,7 @@ final class FetchBlock implements PeerTask {
         }
         hashes.stream().limit(wanted + 1L - chain.height()).forEach(chain::appendUnverified);
         isListed = true;
-        context.emit(new ClientObservation.ChainKnown(connection.peer(), chain.height()));
-        boolean isTip = hashes.size() < Inv.BLOCKS_LIMIT;
-        if (chain.height() > wanted || (chain.height() == wanted && isTip)) {
-            requestBlock();
-        } else {
-            requestList();
-        }
+        onChainExtended(hashes.size() < Inv.BLOCKS_LIMIT, this::requestList);
     }
 
     // ---- the block

@@ -185,12 +185,11 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
     // ---- fetching, validating and relaying blocks
 
     private void onInv(Session session, List<InventoryItem> items) {
-        List<Hash256> wanted = new ArrayList<>();
-        for (InventoryItem item : items) {
-            if (item.isBlock() && isWanted(item.hash())) {
-                wanted.add(item.hash());
-            }
-        }
+        List<Hash256> wanted = items.stream()
+                .filter(InventoryItem::isBlock)
+                .map(InventoryItem::hash)
+                .filter(this::isWanted)
+                .toList();
         if (wanted.isEmpty()) {
             return;
         } else if (profile.requestsHeadersFirst()) {
@@ -247,16 +246,14 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
             return;
         }
         int type = session.offers(Version.SERVES_WITNESSES) ? InventoryItem.WITNESS_BLOCK : InventoryItem.BLOCK;
-        ImmutableList.Builder<InventoryItem> items = ImmutableList.builder();
-        int count = 0;
+        List<InventoryItem> items = new ArrayList<>();
         for (Hash256 hash : hashes) {
             if (session.requested.add(hash)) {
                 items.add(new InventoryItem(type, hash));
-                count++;
             }
         }
-        if (count > 0) {
-            session.send(new GetData(items.build()));
+        if (!items.isEmpty()) {
+            session.send(new GetData(ImmutableList.copyOf(items)));
             context.setTimer(new PeerTimer.BlocksTimeout(session.peer), BLOCKS_WITHIN);
         }
     }

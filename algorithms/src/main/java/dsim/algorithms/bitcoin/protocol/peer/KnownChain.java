@@ -27,20 +27,16 @@ public final class KnownChain {
         this.blocks = blocks;
         this.hashes = blocks.stream().map(Block::hash).collect(ImmutableList.toImmutableList());
         ImmutableMap.Builder<Hash256, Integer> byHash = ImmutableMap.builderWithExpectedSize(blocks.size());
-        for (int height = 0; height < blocks.size(); height++) {
-            byHash.put(hashes.get(height), height);
-        }
-        this.heights = byHash.buildOrThrow();
         ImmutableList.Builder<BigInteger> sums = ImmutableList.builderWithExpectedSize(blocks.size());
         BigInteger sum = BigInteger.ZERO;
-        for (Block block : blocks) {
-            sum = sum.add(block.header().target().work());
-            sums.add(sum);
-        }
-        this.work = sums.build();
         for (int height = 0; height < blocks.size(); height++) {
+            byHash.put(hashes.get(height), height);
+            sum = sum.add(blocks.get(height).header().target().work());
+            sums.add(sum);
             coins.add(blocks.get(height), OptionalInt.of(height));
         }
+        this.heights = byHash.buildOrThrow();
+        this.work = sums.build();
     }
 
     public BitcoinNetwork network() {

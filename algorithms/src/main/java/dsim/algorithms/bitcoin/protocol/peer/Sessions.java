@@ -21,15 +21,12 @@ final class Sessions {
     private static final int BANNED_MAX = 1000;
 
     private final Context<BitcoinMessage, PeerTimer> context;
+    /** Is called when a session has ended before its peer has sent all requested blocks. */
     private final Runnable onRequestsLost;
+
     private final Map<Address, Session> sessions = new LinkedHashMap<>();
     private final Set<String> banned = new LinkedHashSet<>();
 
-    /**
-     * Begins without sessions.
-     *
-     * @param onRequestsLost is called when a session has ended before its peer has sent all requested blocks
-     */
     Sessions(Context<BitcoinMessage, PeerTimer> context, Runnable onRequestsLost) {
         this.context = context;
         this.onRequestsLost = onRequestsLost;
