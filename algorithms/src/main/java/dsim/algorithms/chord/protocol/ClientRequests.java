@@ -23,7 +23,7 @@ final class ClientRequests {
     private final IdSpace space;
     private final boolean separatesKeys;
     private final Calls calls;
-    /** Sends the requests to owners. */
+    /** The sender that the requests to owners name. */
     private final Peer self;
 
     private final Lookup lookup;
