@@ -85,7 +85,7 @@ class SavedPageTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.registry.Labs#scenarios")
+    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void givesTheRunsOfItsFolderInEachLab(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         write("prices.csv", "0,USD,EUR,0.9\n0,EUR,GBP,0.9\n0,GBP,USD,1.3\n");

@@ -88,7 +88,7 @@ class FairChangeLawsTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.registry.Labs#scenarios")
+    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void anAddedFaultLeavesThePastOfEveryLabUnchanged(String lab) {
         String node = largestGroup(lab).addresses().get(0).host();
 
@@ -135,7 +135,7 @@ class FairChangeLawsTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.registry.Labs#scenarios")
+    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void noEasierLabCutsTheSavedRun(String lab) {
         Group group = largestGroup(lab);
         String nodes = " --nodes " + group.name() + "=";

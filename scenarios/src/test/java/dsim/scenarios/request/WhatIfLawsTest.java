@@ -97,7 +97,7 @@ class WhatIfLawsTest {
     /** Each lab becomes a user's file. All five options are split into two steps, in an order that is drawn for the lab. */
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.registry.Labs#scenarios")
+    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void twoStepsEqualOneStepInEveryLab(String lab) throws IOException {
         Group group = Collections.max(scenario(lab).groups().reverse(), Comparator.comparingInt(Group::size));
         String node = group.count().isPresent() ? group.addresses().get(0).host() : group.name();
@@ -178,7 +178,7 @@ class WhatIfLawsTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.registry.Labs#scenarios")
+    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void aHarmlessFaultChangesNoComparedNumberOfAnyLab(String lab) {
         String node =
                 Iterables.getLast(scenario(lab).groups()).addresses().get(0).host();

@@ -65,7 +65,7 @@ class SavedOptionsLawTest {
 
     @Tag("proof")
     @ParameterizedTest
-    @MethodSource("dsim.scenarios.registry.Labs#scenarios")
+    @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void holdsForChainsOfDeclaredInputs(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         Random random = new Random(scenario.hashCode() + Long.getLong("seed", 0));
