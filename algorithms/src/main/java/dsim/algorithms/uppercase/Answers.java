@@ -1,11 +1,11 @@
 package dsim.algorithms.uppercase;
 
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
 import dsim.check.Condition;
 import dsim.check.Judged;
-import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,10 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Every client that asked has an answer: {@code answered}. */
-final class Answers implements Condition, StateSink {
+final class Answers implements Condition {
 
     private final Set<Address> asked = new HashSet<>();
     private final Set<Address> waiting = new LinkedHashSet<>();
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
+    }
 
     @Override
     public void on(TraceEvent event) {

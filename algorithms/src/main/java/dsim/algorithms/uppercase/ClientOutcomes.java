@@ -2,6 +2,7 @@ package dsim.algorithms.uppercase;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dsim.actor.Address;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.uppercase.Uppercase.ClientConfig;
@@ -12,7 +13,6 @@ import dsim.check.ReportObserver;
 import dsim.document.Answer;
 import dsim.document.Numbers;
 import dsim.document.Section;
-import dsim.trace.StateSink;
 import dsim.trace.TraceEvent;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Says when the clients have their answers, or why they have none. Clients with the same outcome share a sentence. */
-final class ClientOutcomes implements ReportObserver, StateSink {
+final class ClientOutcomes implements ReportObserver {
 
     private static final int SENTENCES_MAX = 4;
     private static final int TEXT_MAX = 80;
@@ -36,6 +36,11 @@ final class ClientOutcomes implements ReportObserver, StateSink {
 
     ClientOutcomes(Deployment<ClientConfig> run) {
         this.run = run;
+    }
+
+    @Override
+    public ImmutableSet<TraceEvent.Kind> kinds() {
+        return STATE_CHANGES;
     }
 
     @Override
