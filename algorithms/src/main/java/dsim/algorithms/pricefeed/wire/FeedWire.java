@@ -90,7 +90,9 @@ public record FeedWire(boolean isFeed, Optional<Layout> layout) implements Trans
     }
 
     private static byte[] host(String host) {
-        InetAddress address = InetAddresses.forString(InetAddresses.isInetAddress(host) ? host : Subscribe.SENDER);
+        InetAddress address = InetAddresses.isInetAddress(host)
+                ? InetAddresses.forString(host)
+                : InetAddresses.forString(Subscribe.SENDER);
         if (!(address instanceof Inet4Address)) {
             throw new IllegalArgumentException("a price feed supports IPv4 subscribers only, not " + host);
         }
@@ -129,10 +131,15 @@ public record FeedWire(boolean isFeed, Optional<Layout> layout) implements Trans
 
     private static Quotes quotes(ByteBuffer in, Layout layout) {
         ImmutableList.Builder<Quote> quotes = ImmutableList.builder();
+        int malformed = 0;
         for (int at = in.position(); at < in.limit(); at += Layout.RECORD) {
-            layout.read(in, at).ifPresent(quotes::add);
+            Optional<Quote> quote = layout.read(in, at);
+            if (quote.isPresent()) {
+                quotes.add(quote.get());
+            } else {
+                malformed++;
+            }
         }
-        ImmutableList<Quote> valid = quotes.build();
-        return new Quotes(valid, in.remaining() / Layout.RECORD - valid.size());
+        return new Quotes(quotes.build(), malformed);
     }
 }
