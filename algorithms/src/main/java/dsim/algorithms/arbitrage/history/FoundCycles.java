@@ -8,6 +8,7 @@ import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleFound;
 import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.protocol.Cycle;
 import dsim.algorithms.arbitrage.protocol.Gain;
+import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
 import dsim.check.Measurement;
@@ -61,7 +62,9 @@ public final class FoundCycles implements MessageSink {
         }
     }
 
-    /** A reported route. Its field is null as long as no report of the route has been settled. */
+    /**
+     * The merged reports of a route that can no longer be withdrawn. The route is null until there is such a report.
+     */
     private static final class Settled {
         @Nullable
         Route route;
@@ -70,9 +73,9 @@ public final class FoundCycles implements MessageSink {
     /** The latest report of an open cycle, which a later datagram may still show to be transient. */
     private record Report(Settled earlier, Gain gain, Route route) {}
 
-    /** What one detector has received and reported. */
+    /** The open cycles of one detector, its last datagram, and the number of its finds. */
     private static final class Detector {
-        final Map<RouteKey, Report> open = new LinkedHashMap<>();
+        final Map<List<Currency>, Report> open = new LinkedHashMap<>();
         List<Quote> lastDatagram = List.of();
         int finds;
     }
@@ -99,7 +102,7 @@ public final class FoundCycles implements MessageSink {
             report(event, repriced.cycle(), /* isNew= */ false);
         } else if (event.subject() instanceof CycleEnded ended) {
             Detector detector = detectorOf(event);
-            Report last = detector.open.remove(new RouteKey(ended.cycle()));
+            Report last = detector.open.remove(ended.cycle().currencies());
             boolean wasTransient = last != null && close(detector, last, !ended.isStale()) > 0;
             if (ended.isStale()) {
                 expired++;
@@ -116,7 +119,7 @@ public final class FoundCycles implements MessageSink {
     private void report(TraceEvent event, Cycle cycle, boolean isNew) {
         Detector detector = detectorOf(event);
         long nanos = event.timeNanos();
-        detector.open.compute(new RouteKey(cycle), (any, before) -> {
+        detector.open.compute(cycle.currencies(), (any, before) -> {
             if (before == null) {
                 Settled earlier = reported.computeIfAbsent(cycle.route(), name -> new Settled());
                 return open(detector, nanos, earlier, Gain.of(cycle), isNew ? 1 : 0);

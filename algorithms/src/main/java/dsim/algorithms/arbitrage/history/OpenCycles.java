@@ -13,12 +13,14 @@ import dsim.algorithms.arbitrage.protocol.ArbitrageObservation.CycleRepriced;
 import dsim.algorithms.arbitrage.protocol.Cycle;
 import dsim.algorithms.arbitrage.protocol.QuoteRules;
 import dsim.algorithms.arbitrage.protocol.Step;
+import dsim.algorithms.pricefeed.market.Currency;
 import dsim.algorithms.pricefeed.market.Quote;
 import dsim.algorithms.pricefeed.protocol.FeedMessage.Quotes;
 import dsim.trace.TraceEvent;
 import dsim.trace.TraceSink;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +31,7 @@ public final class OpenCycles implements TraceSink {
     public static final Aggregate<OpenCycles> OF_RUN = new Aggregate<>(OpenCycles::new);
 
     /** The open cycles of each detector that has any. */
-    private final Map<Address, Map<RouteKey, Cycle>> open = new LinkedHashMap<>();
+    private final Map<Address, Map<List<Currency>, Cycle>> open = new LinkedHashMap<>();
 
     /** The detectors that assume inverse prices only until they are quoted. */
     private final Set<Address> assuming = new HashSet<>();
@@ -53,11 +55,11 @@ public final class OpenCycles implements TraceSink {
     public void on(TraceEvent event) {
         Address detector = event.node();
         if (event.subject() instanceof CycleFound found) {
-            cyclesOf(detector).put(new RouteKey(found.cycle()), found.cycle());
+            cyclesOf(detector).put(found.cycle().currencies(), found.cycle());
         } else if (event.subject() instanceof CycleRepriced repriced) {
-            cyclesOf(detector).put(new RouteKey(repriced.cycle()), repriced.cycle());
+            cyclesOf(detector).put(repriced.cycle().currencies(), repriced.cycle());
         } else if (event.subject() instanceof CycleEnded ended) {
-            cyclesOf(detector).remove(new RouteKey(ended.cycle()));
+            cyclesOf(detector).remove(ended.cycle().currencies());
             open.values().removeIf(Map::isEmpty);
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             open.remove(detector);
@@ -71,7 +73,7 @@ public final class OpenCycles implements TraceSink {
         }
     }
 
-    private Map<RouteKey, Cycle> cyclesOf(Address detector) {
+    private Map<List<Currency>, Cycle> cyclesOf(Address detector) {
         return open.computeIfAbsent(detector, any -> new LinkedHashMap<>());
     }
 
