@@ -29,7 +29,7 @@ class ExercisesIT extends WithVisitor {
     /** The last command under "Reproduce". */
     private static final String COMMAND = """
         [...document.querySelectorAll('h2')].find(each => each.textContent === 'Reproduce')
-            .nextElementSibling.textContent.split('\\n').at(-1).replace(/^\\S*dsim /, 'dsim ')""";
+            .nextElementSibling.textContent.split('\\n').at(-1).replace(/^(\\S*dsim|'[^']*dsim') /, 'dsim ')""";
 
     /** The title, the answer, and the working with the digest. */
     private static final String REPORT = """
