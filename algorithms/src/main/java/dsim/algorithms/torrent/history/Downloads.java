@@ -161,7 +161,7 @@ public final class Downloads implements MessageSink {
                 .toList();
     }
 
-    /** The download times of those of the nodes that have received the file. */
+    /** The download times of some nodes. A node that lacks the whole file is left out. */
     public DoubleSummaryStatistics seconds(List<Address> nodes) {
         return members(nodes).stream()
                 .filter(Member::isComplete)

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of the files in a directory when an output is written or removed. */
+/** Tests which files a directory contains after an output is written or removed. */
 class ResultFileTest {
 
     private final Path directory;
