@@ -8,7 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dsim.scenarios.cli.option.Subcommands;
+import dsim.scenarios.compile.value.OldWords;
 import dsim.scenarios.testkit.Shell;
+import dsim.scenarios.yaml.FlowText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +68,21 @@ class OldWordsTest {
         assertNotEquals(
                 old.get("digest"),
                 json("run new.yaml --set nodes.seed.params.tell-after=2s").required("digest"));
+    }
+
+    @Test
+    void leavesTheParametersOfAUsersAlgorithmAlone() {
+        Tree.Mapping scenario = YamlText.mapping("""
+            nodes:
+              seed: {run: gossip-seed, params: {tell-after: 1s}}
+              own: {run: mine, params: {tell-after: 1s, asking: as-the-term}}
+            """).orElseThrow();
+
+        OldWords.replace(scenario);
+
+        assertThat(scenario.mappingsIn("nodes").values())
+                .map(group -> FlowText.of(group.value("params").orElseThrow()))
+                .containsExactly("{report-after: 1s}", "{tell-after: 1s, asking: as-the-term}");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dsim.scenarios.cli.output;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -80,5 +81,30 @@ class NumberedFileTest {
 
         assertFalse(file.isWritten());
         assertThrows(UsageException.class, file::report);
+    }
+
+    /** The link into a missing directory stands for a full disk: the name is reserved, but writing fails. */
+    @Test
+    void leavesNoEmptyScenarioIfWritingFails() throws IOException {
+        NumberedFile file = new NumberedFile(console, "found");
+        Files.delete(directory.resolve("found.yaml"));
+        Files.createSymbolicLink(directory.resolve("found.yaml"), Path.of("missing/found.yaml"));
+
+        file.finish("seed: 1\n");
+
+        assertFalse(file.isWritten());
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void leavesNoTemporaryFileIfItCannotReplaceItsFile() throws IOException {
+        NumberedFile file = new NumberedFile(console, "found");
+        Files.delete(directory.resolve("found.yaml"));
+        Files.createDirectory(directory.resolve("found.yaml"));
+
+        file.update("seed: 1\n");
+
+        assertFalse(file.isWritten());
+        assertThat(directory.toFile().list()).containsExactly("found.yaml");
     }
 }

@@ -145,6 +145,20 @@ class ResultFileTest {
         assertEquals(-1, Files.mismatch(stored, copy));
     }
 
+    /** Root can read the file and finds the run. For other users, the file may contain anything. */
+    @Test
+    void neitherReplacesNorRemovesAStoredRunWithoutReadPermission() throws IOException {
+        Path stored = Path.of("src/test/resources/releases/0.17.0/files/dead-peer/run.json");
+        Path copy = usersFile("saved.json", Files.readString(stored));
+        Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("-w-------"));
+
+        assertThrows(UsageException.class, () -> file("saved.json"));
+        ResultFile.remove(console, Path.of("saved.json"));
+
+        Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
+        assertEquals(-1, Files.mismatch(stored, copy));
+    }
+
     @Test
     void replacesNoneOfSeveralFilesIfOneHasBecomeAnInput() throws IOException {
         file("a").write("old");

@@ -15,6 +15,7 @@ import dsim.sim.socket.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -83,5 +84,17 @@ class HashSeedsTest {
         HashSeeds.requireMemory(100, 2400L << 20);
 
         assertThrows(ProgramException.class, () -> HashSeeds.requireMemory(101, 2400L << 20));
+    }
+
+    /** Two million fork servers would need 34 TiB. */
+    @Test
+    void refusesNodesWhoseOwnHashSeedsCannotFitIntoTheMemory() {
+        List<ProgramNode> own =
+                Collections.nCopies(2_000_000, nodes(1, "hash: own").get(0));
+        List<ProgramNode> shared =
+                Collections.nCopies(2_000_000, nodes(1, "hash: shared").get(0));
+
+        assertThrows(ProgramException.class, () -> new HashSeeds(Seed.of(1), own));
+        assertThat(new HashSeeds(Seed.of(1), shared).shared()).isBetween(1, 4);
     }
 }

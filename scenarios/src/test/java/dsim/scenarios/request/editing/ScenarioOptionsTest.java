@@ -9,15 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dsim.actor.Address;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Edit;
+import dsim.scenarios.replay.Consent;
 import dsim.scenarios.request.Grid;
+import dsim.scenarios.request.RecordSource;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Resolver;
+import dsim.scenarios.request.RunSource;
+import dsim.scenarios.testkit.Commands;
 import dsim.scenarios.testkit.Shell;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,5 +131,54 @@ class ScenarioOptionsTest {
                 request.valid().orThrow().groups().get(0).addresses().stream()
                         .map(Address::host)
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        p                     | p
+        p2,p1                 | [p2, p1]
+        those-of-the-scenario | those-of-the-scenario
+        """)
+    void takesASingleAddressForAGroupAndSeveralForAList(String typed, String written) {
+        Tree.Mapping scenario = changed("{p: {run: berkeley, count: 2}}", "--members", typed);
+
+        assertEquals(written, FlowText.of(parameter(scenario, "p", "members")));
+    }
+
+    /** The exercises of textbooks have no delay, and only {@code --latency} says otherwise. */
+    @ParameterizedTest
+    @CsvSource({"--loss, 1%, 0s", "--latency, 30ms, 30ms"})
+    void assumesNoDelayForAListOfClocksUnlessTheUserGivesALatency(String option, String value, String latency) {
+        Request lab = Resolver.forReading(console).scenario("berkeley-lab");
+        List<Edit.Given> options = List.of(new Edit.Given(option, value), new Edit.Given("--clock", "3:00,3:25"));
+
+        Request changed =
+                new ScenarioOptions(console, lab).grid(options, given -> false).single(console);
+
+        assertEquals(Optional.of(latency), changed.tree().text("network", "latency"));
+    }
+
+    /** Reading the list again would remove the node that the saved scenario has in addition to the listed nodes. */
+    @Test
+    void makesTheNodesOfASavedListAgainOnlyFromTheScenarioBeforeTheOptions() {
+        Edit.Given list = new Edit.Given("--clock", "3:00,3:25");
+        new Commands(console.directory())
+                .run("run berkeley-lab --clock 3:00,3:25 --set nodes.added.run=berkeley-slave --until 1ms --out saved");
+        Request request = new Resolver(console, Consent.NEEDLESS).run("saved");
+        RecordSource record =
+                ((RecordSource) request.source()).readWith(new RunSource.Options(List.of(list), List.of()));
+
+        assertThat(groupsAfter(list, request.withSource(record))).containsExactly("master", "kmc", "added");
+        assertThat(groupsAfter(list, request.withSource(record.beforeOptions().orElseThrow())))
+                .containsExactly("master", "kmc");
+    }
+
+    private Set<String> groupsAfter(Edit.Given option, Request request) {
+        return new ScenarioOptions(console, request)
+                .grid(List.of(option), given -> false)
+                .request()
+                .tree()
+                .mappingsIn("nodes")
+                .keySet();
     }
 }

@@ -1,0 +1,110 @@
+package dsim.algorithms.gossip.study;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import dsim.algorithms.gossip.protocol.Attachment;
+import dsim.random.Seed;
+import dsim.reports.stats.PowerLawStudy;
+import dsim.reports.stats.Tally;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The numbers that the answer of {@code measure alpha} quotes for overlays with given degrees. */
+class AlphaAnswerTest {
+
+    private static final Pattern DECIMAL = Pattern.compile("[0-9]+\\.[0-9]+");
+
+    /** Most peers have 2 links, and all others have 3, 4 or 20. No power law has such a gap. */
+    private static final Tally GAPPED = Tally.ofCounts(Map.of(2.0, 730L, 3.0, 70L, 4.0, 70L, 20.0, 130L));
+
+    private static final Tally FOUR_PEERS = Tally.of(new int[] {1, 2, 2, 3});
+
+    private static AlphaReport report(
+            Attachment.Rule rule, OverlayFits.Shape shape, Tally degrees, Optional<Preference> preference) {
+        OverlayFits fits = OverlayFits.of(List.of(degrees), shape, PowerLawStudy.Plan.discrete(20, Seed.of(1)), true);
+        AttachmentTheory theory = new AttachmentTheory(new Attachment(rule, 2, 0, 4));
+        return new AlphaReport(ImmutableList.of(new DegreeFit(theory, (int) degrees.n(), false, fits, preference)));
+    }
+
+    private static AlphaReport preferential(Tally degrees, Optional<Preference> preference) {
+        return report(Attachment.Rule.PREFERENTIAL, OverlayFits.Shape.OPEN, degrees, preference);
+    }
+
+    private static String answer(AlphaReport report) {
+        return String.join(" ", AlphaAnswer.of(report, false).sentences());
+    }
+
+    private static List<Double> decimalsIn(String text) {
+        return DECIMAL.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .map(Double::valueOf)
+                .toList();
+    }
+
+    /** The usual fit takes the degrees 2, 2 and 3, so α = 1 + 3 / ln(3/2) = 8.40. The lab claims 4.8. */
+    @Test
+    void putsTheMeasuredAlphaOfTheTopHalfAfterTheClaim() {
+        AlphaReport report = report(Attachment.Rule.TOP_HALF, OverlayFits.Shape.EVEN, FOUR_PEERS, Optional.empty());
+
+        assertEquals(List.of(4.8, 8.40), decimalsIn(answer(report)));
+    }
+
+    /** The top half of 40 peers has each degree from 1 to 39, and the degree 20 twice. That is no power law. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void refutesTheClaimForEvenlySpreadDegrees(boolean hasDefaultRules) {
+        Tally degrees = Tally.of(
+                IntStream.concat(IntStream.range(1, 40), IntStream.of(20)).toArray());
+        AlphaReport report = report(Attachment.Rule.TOP_HALF, OverlayFits.Shape.EVEN, degrees, Optional.empty());
+
+        String answer = String.join(" ", AlphaAnswer.of(report, hasDefaultRules).sentences());
+
+        assertTrue(answer.contains("between 2 and 3 does not hold"), answer);
+    }
+
+    @Test
+    void quotesARuleOnlyIfItHasAnAlpha() {
+        String tooSmall = answer(preferential(FOUR_PEERS, Optional.empty()));
+        String fitted = answer(preferential(GAPPED, Optional.empty()));
+
+        assertTrue(tooSmall.startsWith("No overlay clearly follows a power law"), tooSmall);
+        assertFalse(decimalsIn(fitted).isEmpty(), fitted);
+    }
+
+    /** Barabási and Albert's rule has α = 3. */
+    @Test
+    void quotesTheExactLawEvenIfTheDegreesHaveNoFit() {
+        Choices choices = SimulatedRule.BY_DEGREE.choices(10, 500, new Random(1));
+
+        String answer = answer(preferential(FOUR_PEERS, Preference.of(choices, /* isLinear= */ true)));
+
+        assertEquals(3, decimalsIn(answer).get(0), 0.2);
+    }
+
+    /**
+     * In Barabási and Albert's law for 2 links, a share of 6 / (k (k + 1)) has k links or more. The overlay differs most
+     * at k = 3, where its share is 0.27 instead of 0.5.
+     */
+    @Test
+    void statesTheDistanceFromTheExactDistributionIfTheTestRejectsThePowerLaw() {
+        List<String> remarks =
+                AlphaAnswer.remarks(preferential(GAPPED, Optional.empty())).paragraphs();
+
+        assertEquals(List.of(0.23), decimalsIn(String.join(" ", remarks)));
+        assertEquals(
+                List.of(),
+                AlphaAnswer.remarks(preferential(FOUR_PEERS, Optional.empty())).paragraphs());
+    }
+}
