@@ -13,6 +13,9 @@ public final class FileBytes {
 
     /** The content of a file, or its first bytes if it is longer than a limit. */
     public static byte[] upTo(int limit, Path file) throws IOException {
+        if (Files.isRegularFile(file) && Files.size(file) <= limit) {
+            return Files.readAllBytes(file); // knows the size, and so needs no growing buffers
+        }
         try (InputStream in = Files.newInputStream(file)) {
             // In JDK 21, the stream's own readNBytes and readAllBytes ask for its position, which a pipe lacks.
             return ByteStreams.toByteArray(ByteStreams.limit(in, limit));
