@@ -5,7 +5,6 @@ import com.google.common.collect.Lists;
 import dsim.algorithms.pricefeed.market.Currency;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -56,9 +55,11 @@ public record Cycle(ImmutableList<Step> steps) {
 
     /** The currencies in trading order; the last is exchanged for the first. Equal lists are the same opportunity. */
     public ImmutableList<Currency> currencies() {
-        Currency[] currencies = new Currency[steps.size()];
-        Arrays.setAll(currencies, i -> steps.get(i).from());
-        return ImmutableList.copyOf(currencies);
+        ImmutableList.Builder<Currency> currencies = ImmutableList.builderWithExpectedSize(steps.size());
+        for (int i = 0; i < steps.size(); i++) {
+            currencies.add(steps.get(i).from());
+        }
+        return currencies.build();
     }
 
     /** The amount obtained for one unit after all fees, to 34 digits. */
