@@ -52,6 +52,6 @@ class StopRuleTest {
 
     /** Whether a sweep stops after these values of a kind of metric. */
     static boolean isEnough(StopRule rule, Summary runs, MeanInterval.Kind kind) {
-        return runs.n() >= rule.runsMax() || rule.isMetBy(MeanInterval.of(runs, kind));
+        return rule.stopsAfter(runs.n(), MeanInterval.of(runs, kind));
     }
 }

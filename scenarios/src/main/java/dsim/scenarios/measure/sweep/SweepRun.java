@@ -104,8 +104,7 @@ public final class SweepRun {
             if (values.size() >= nextCheck) {
                 nextCheck = values.size() + 1L + values.size() / 20;
                 double[] all = values.stream().mapToDouble(Double::doubleValue).toArray();
-                if (all.length >= target.rule().runsMax()
-                        || target.rule().isMetBy(point.mean(target.metric(), Summary.of(all)))) {
+                if (target.rule().stopsAfter(all.length, point.mean(target.metric(), Summary.of(all)))) {
                     wanted = ready;
                 }
             }
