@@ -41,6 +41,9 @@ public record Bootstrap(double p, int samples, Optional<Interval> alpha) {
     /** The p-value below which a fit is rejected (section 4.1). */
     public static final double REJECTED_BELOW = 0.1;
 
+    /** The fewest samples that decide a test. With fewer, p moves in steps larger than {@link #REJECTED_BELOW}. */
+    public static final int SAMPLES_MIN = 10;
+
     /**
      * Tests a fit.
      *

@@ -115,7 +115,7 @@ class PowerLawStudyTest {
         PowerLawStudy untested = PowerLawStudy.of(tally, PLAN.withSamples(0));
         PowerLawStudy tested = PowerLawStudy.of(tally, PLAN);
 
-        assertEquals("untested: a test of the fit needs a bootstrap", untested.verdict());
+        assertEquals("untested: a test of the fit needs a bootstrap of 10 samples or more", untested.verdict());
         assertTrue(tested.verdict().startsWith("power law with exponent 2."), tested.verdict());
     }
 

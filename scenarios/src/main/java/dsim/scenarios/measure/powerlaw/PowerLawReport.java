@@ -157,7 +157,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
             case REJECTED -> "The test rejects a power law, so α does not describe these values.";
             case UNDECIDED -> "Another law explains the tail at least as well as a power law.";
             case NOT_ENOUGH_DATA -> "The tail is too small to test for a power law.";
-            case UNTESTED -> "Whether the tail is a power law is not tested: that needs --bootstrap.";
+            case UNTESTED -> "Whether the tail is a power law is not tested: that needs a larger --bootstrap.";
         };
         ImmutableSet<String> shown = ImmutableSet.of("read", "values", "alpha", "n_tail", "p", "usual fit");
         return Answer.of(

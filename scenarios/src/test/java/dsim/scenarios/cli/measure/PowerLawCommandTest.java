@@ -78,7 +78,7 @@ class PowerLawCommandTest {
         assertTrue(fit.get("p").isNull());
         assertTrue(fit.get("lr").get("exponential").asDouble() > 2);
         assertEquals(
-                "untested: a test of the fit needs a bootstrap",
+                "untested: a test of the fit needs a bootstrap of 10 samples or more",
                 fit.get("summary").asString());
     }
 
