@@ -137,7 +137,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
                     + ", the share of samples from the fit that are at least as far from their own fits (" + samples
                     + ")";
         });
-        return said.orElse("not computed (--bootstrap 0)");
+        return said.orElse("not computed (--bootstrap " + plan.samples() + ")");
     }
 
     private static String ratio(LikelihoodRatio ratio) {
