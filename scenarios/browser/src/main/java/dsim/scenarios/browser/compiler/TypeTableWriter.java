@@ -233,7 +233,7 @@ final class TypeTableWriter {
 
     private static boolean isState(Class<?> type) {
         return !type.isInterface()
-                && !type.isEnum()
+                && !Enum.class.isAssignableFrom(type) // isEnum() is false for a constant with a body
                 && !type.isPrimitive()
                 && !type.isArray()
                 && OTHERS.stream().noneMatch(Type.getInternalName(type)::startsWith);
