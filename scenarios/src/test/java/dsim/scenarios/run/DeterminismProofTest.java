@@ -67,20 +67,21 @@ class DeterminismProofTest {
                         "-XX:+UnlockExperimentalVMOptions",
                         "-XX:hashCode=4"),
                 3_600));
-        for (Path java : newerJdks()) {
+        for (Path java : otherJdks()) {
             jvms.add(new OtherJvm(java.toString(), List.of(java.toString()), 3_600));
         }
         return jvms;
     }
 
-    /** JDK 25, where {@code JAVA25_HOME} says or where Debian puts it. */
-    private static List<Path> newerJdks() throws IOException {
+    /** JDK 17, or 25 if this is 17, where a variable such as {@code JAVA17_HOME} says or where Debian puts it. */
+    private static List<Path> otherJdks() throws IOException {
+        String release = Runtime.version().feature() == 17 ? "25" : "17";
         List<Path> homes = new ArrayList<>();
-        if (System.getenv("JAVA25_HOME") != null) {
-            homes.add(Path.of(System.getenv("JAVA25_HOME")));
+        if (System.getenv("JAVA" + release + "_HOME") != null) {
+            homes.add(Path.of(System.getenv("JAVA" + release + "_HOME")));
         } else if (Files.isDirectory(Path.of("/usr/lib/jvm"))) {
             try (Stream<Path> all = Files.list(Path.of("/usr/lib/jvm"))) {
-                all.filter(home -> home.getFileName().toString().contains("25"))
+                all.filter(home -> home.getFileName().toString().contains("-" + release + "-"))
                         .sorted()
                         .limit(1)
                         .forEach(homes::add);

@@ -69,10 +69,10 @@ class JavaOracleIT {
         return jdks().stream().flatMap(jdk -> PROGRAMS.stream().map(program -> Arguments.of(jdk, program)));
     }
 
-    /** Also JDK 21 and 25, where {@code JAVA21_HOME} and {@code JAVA25_HOME} say or where Debian puts them. */
+    /** Also JDK 17, 21 and 25, where a variable such as {@code JAVA21_HOME} says or where Debian puts them. */
     private static Set<Path> jdks() throws IOException {
         Set<Path> homes = new LinkedHashSet<>(List.of(OWN_JDK));
-        for (String release : List.of("21", "25")) {
+        for (String release : List.of("17", "21", "25")) {
             Stream<String> installed = Stream.of(
                             Objects.requireNonNullElse(new File("/usr/lib/jvm").listFiles(), new File[0]))
                     .filter(home -> home.getName().contains("-" + release + "-"))
