@@ -12,7 +12,16 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - &maven
+        name: Install Maven 3.10
+        shell: bash
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
+      - uses: actions/setup-node@v5
+        with: {node-version: 26}
       - run: .ci/run
 
   readme-commands:
@@ -33,6 +42,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - *maven
       - run: mvn -q
       - run: mvn -B verify
 
@@ -46,7 +56,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - *maven
       - run: mvn -q
       - run: mvn -q -DskipTests package
       - if: runner.os == 'macOS'

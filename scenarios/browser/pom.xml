@@ -17,7 +17,7 @@
 
   <properties>
     <teavm.version>0.16.0</teavm.version>
-    <selenium.version>4.38.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <scenarios>${project.basedir}/..</scenarios>
   </properties>
 

@@ -27,6 +27,10 @@ public final class HexFormat {
         return digits(value, Byte.SIZE);
     }
 
+    public String toHexDigits(char value) {
+        return digits(value, Character.SIZE);
+    }
+
     public String toHexDigits(short value) {
         return digits(value, Short.SIZE);
     }

@@ -12,6 +12,7 @@ public final class MatcherMethods {
 
     private MatcherMethods() {}
 
+    @SuppressWarnings("JdkObsolete") // TeaVM's Matcher appends only to a StringBuffer
     public static String replaceAll(Matcher matcher, Function<MatchResult, String> replacement) {
         matcher.reset();
         StringBuffer text = new StringBuffer();
