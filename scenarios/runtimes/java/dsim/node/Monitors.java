@@ -84,6 +84,7 @@ public final class Monitors {
         wake(monitor, Integer.MAX_VALUE);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a monitor belongs to one object, not to equal objects
     static void wake(Object monitor, int count) {
         int left = count;
         for (Iterator<Task> tasks = WAITING.iterator(); tasks.hasNext() && left > 0; ) {
@@ -119,6 +120,7 @@ public final class Monitors {
         return true;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a monitor belongs to one object, not to equal objects
     private static boolean isWanted(Object monitor) {
         for (Task task : Scheduler.TASKS) {
             if (task.wanted == monitor) {

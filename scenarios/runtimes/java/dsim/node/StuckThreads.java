@@ -126,6 +126,7 @@ public final class StuckThreads {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a pool is compared without calling the program's equals
     private static void reportIfStarved(Object pool) {
         List<String> words = new ArrayList<>();
         for (Task worker : Scheduler.TASKS) {

@@ -126,6 +126,7 @@ public final class Waits {
     }
 
     /** The lock knows its first reader. Each other reader has a thread-local counter while it reads. */
+    @SuppressWarnings("ReferenceEquality") // the JDK looks up a thread-local variable by identity
     private static boolean isReader(Thread thread, Object lock) {
         Object locals = PrivateField.THREAD_LOCALS.get(thread);
         Object counter = PrivateField.READ_COUNTERS.get(lock);

@@ -123,6 +123,7 @@ public final class SocketCalls {
     public static void setOption(
             FileDescriptor socket, ProtocolFamily family, SocketOption<?> option, @Nullable Object value)
             throws IOException {
+        @SuppressWarnings("ReferenceEquality") // the standard options are singletons
         boolean isSize = option == StandardSocketOptions.SO_SNDBUF || option == StandardSocketOptions.SO_RCVBUF;
         if (value == null || (isSize && (Integer) value < 0)) {
             throw new IllegalArgumentException(

@@ -350,6 +350,7 @@ final class Sockets implements IoDriver {
     }
 
     /** Makes the end of the current step flush a channel. */
+    @SuppressWarnings("ReferenceEquality") // a channel is equal only to itself
     void flushLater(Channel channel) {
         if (unflushed.isEmpty() || unflushed.get(unflushed.size() - 1) != channel) {
             unflushed.add(channel);

@@ -76,6 +76,7 @@ final class DatagramRouter implements Router {
      * @param source the index of the sender
      * @param payload the message, or its encoding
      */
+    @SuppressWarnings("ReferenceEquality") // MALFORMED is a sentinel
     void deliver(SimNode node, int source, long id, Object payload) {
         Address sender = nodes.address(source);
         if (node.state != SimNode.State.UP) {

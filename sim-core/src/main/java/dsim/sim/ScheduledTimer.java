@@ -36,6 +36,7 @@ final class ScheduledTimer {
         this.next = next;
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object needs no call of equals
     boolean isFor(Object other) {
         return value == other || value.equals(other);
     }

@@ -189,6 +189,8 @@ public abstract class HostContract {
     // ---- the log of each node
 
     private final Map<String, List<String>> stories = new LinkedHashMap<>();
+
+    @SuppressWarnings("this-escape") // stage() reads no field of a subclass
     private final Stage stage = stage();
 
     private void run() {

@@ -230,7 +230,7 @@ final class PickleMachine {
 
     private void drop() throws MalformedMessageException {
         if (!marks.isEmpty() && stack.size() == bottom()) {
-            marks.remove(marks.size() - 1);
+            marks.remove(/* index */ marks.size() - 1);
         } else {
             pop();
         }
@@ -247,7 +247,7 @@ final class PickleMachine {
         if (marks.isEmpty()) {
             throw refusal("a mark is missing");
         }
-        return cut(marks.remove(marks.size() - 1));
+        return cut(marks.remove(/* index */ marks.size() - 1));
     }
 
     private List<Part> cut(int from) {

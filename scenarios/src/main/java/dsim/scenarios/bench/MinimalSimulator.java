@@ -18,7 +18,7 @@ final class MinimalSimulator {
         void onTimer(Timer timer);
     }
 
-    private abstract static class Event implements Comparable<Event> {
+    abstract static class Event implements Comparable<Event> {
         private final long time;
         private final long number;
 

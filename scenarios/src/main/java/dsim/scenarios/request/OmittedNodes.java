@@ -1,5 +1,6 @@
 package dsim.scenarios.request;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ShortOption;
@@ -53,7 +54,7 @@ final class OmittedNodes {
                 edits.add(Edit.ofDsim("nodes." + name + ".without=" + kept));
             }
         });
-        return edits;
+        return ImmutableList.copyOf(edits);
     }
 
     /** The numbers of a group's omitted nodes, in ascending order. */

@@ -25,7 +25,7 @@ class AnswerLawsTest {
     private static final int FAULTS_OF_LONG_STORY = 10;
 
     /** A lab, with some nodes that all run during a span of time. */
-    private record Lab(String command, String nodes, int fromMillis, int toMillis) {}
+    record Lab(String command, String nodes, int fromMillis, int toMillis) {}
 
     private record Fault(boolean isCrash, String node, int atMillis, int forMillis) {
 

@@ -32,15 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keys with the same identifier keep their own values. The oracle is a map. */
 class ChordCollisionsTest {
-    private static final String SCENARIO = """
-            seed: %s
-            stop: {at: 130s}
-            network: {latency: 5ms..20ms, codec: always}
-            nodes: {n: {run: chord, count: 6, start: {every: 20s}, params: {bits: 3, identifiers: random, rules: %s}}}
-            workload: [%s]
-            expect: [{linearizable: map}, {finally: keys-at-their-owner}]
-            """;
-
     @TempDir
     private Path directory;
 
@@ -71,14 +62,21 @@ class ChordCollisionsTest {
         }
 
         for (String rules : List.of("corrected", "classroom")) {
+            String yaml = """
+                    seed: %s
+                    stop: {at: 130s}
+                    network: {latency: 5ms..20ms, codec: always}
+                    nodes: {n: {run: chord, count: 6, start: {every: 20s}, params: {bits: 3, identifiers: random, rules: %s}}}
+                    workload: [%s]
+                    expect: [{linearizable: map}, {finally: keys-at-their-owner}]
+                    """.formatted(seed, rules, String.join(", ", workload));
             List<Optional<String>> read = new ArrayList<>();
-            RunResult result = ScenarioRun.evaluate(
-                    Scenario.parse(SCENARIO.formatted(seed, rules, String.join(", ", workload))), event -> {
-                        if (event.subject() instanceof ChordObservation.Answered request
-                                && request.request().equals("get")) {
-                            read.add(request.answer().value().map(cells -> cells.get("value")));
-                        }
-                    });
+            RunResult result = ScenarioRun.evaluate(Scenario.parse(yaml), event -> {
+                if (event.subject() instanceof ChordObservation.Answered request
+                        && request.request().equals("get")) {
+                    read.add(request.answer().value().map(cells -> cells.get("value")));
+                }
+            });
 
             assertEquals(expected, read, rules);
             assertEquals(Status.PASS, result.outcome(), rules);

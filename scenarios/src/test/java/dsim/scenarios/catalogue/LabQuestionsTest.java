@@ -63,7 +63,7 @@ class LabQuestionsTest {
      * @param length how long the unchanged lab runs
      * @param victims the nodes that faults hit
      */
-    private record Lab(String command, int started, int length, List<String> victims) {
+    record Lab(String command, int started, int length, List<String> victims) {
 
         String name() {
             return command.replaceFirst(" .*", "");

@@ -34,7 +34,7 @@ class WhatIfTest {
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
 
     /** A lab, with the group whose size varies, the times of an early and a late crash, and fewer seeds if it is slow. */
-    private record Lab(
+    record Lab(
             String scenario,
             Function<LabGoals, LabGoals.Goal> goal,
             String group,

@@ -97,9 +97,10 @@ class BerkeleyClassTest {
     @ParameterizedTest
     @ValueSource(strings = {"report", "ask"})
     void areNamedByTheMasterIfTheyIgnoreTheirCorrections(String dialect) {
-        String slave = "s: {run: berkeley-slave, clock: {offset: 1min}, params: {adjust: none, dialect: %s}}";
+        String slave =
+                "s: {run: berkeley-slave, clock: {offset: 1min}, params: {adjust: none, dialect: " + dialect + "}}";
 
-        assertEquals(Set.of("master"), accusers("dialect: " + dialect, slave.formatted(dialect)));
+        assertEquals(Set.of("master"), accusers("dialect: " + dialect, slave));
     }
 
     @ParameterizedTest

@@ -93,7 +93,9 @@ public class EventQueueBenchmark {
     /** The queue under test, and its owner. */
     @State(Scope.Thread)
     public static class Ours implements EventQueue.Slots {
+        @SuppressWarnings("this-escape") // the constructor of the queue only stores its owner
         private final EventQueue queue = new EventQueue(this);
+
         private long[] ties = {};
         private int[] payloads = {};
         private long affected;

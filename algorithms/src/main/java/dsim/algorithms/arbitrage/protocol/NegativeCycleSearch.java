@@ -194,7 +194,7 @@ public final class NegativeCycleSearch {
     }
 
     private void leave(int slot) {
-        path.remove(path.size() - 1);
+        path.remove(/* index */ path.size() - 1);
         isOnPath.clear(slot);
     }
 

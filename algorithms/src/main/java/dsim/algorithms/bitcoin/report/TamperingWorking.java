@@ -1,6 +1,7 @@
 package dsim.algorithms.bitcoin.report;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
 import dsim.algorithm.Appearance;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.BlockHeader;
@@ -48,7 +49,7 @@ final class TamperingWorking {
             }
         }
         explained = rows;
-        return stages;
+        return ImmutableList.copyOf(stages);
     }
 
     private static List<Row> rows(String client, Block original, Block version) {

@@ -54,7 +54,7 @@ final class KeyValueRows {
                         .thenComparing(each -> each == Separator.TAB
                                 && SEPARATING_TAB.matcher(lines).find())
                         .thenComparing(each -> each != Separator.BLANKS)
-                        .thenComparing(each -> TableRow.usualSize(sample(lines, each))))
+                        .thenComparingInt(each -> TableRow.usualSize(sample(lines, each))))
                 .orElse(Separator.COMMA);
         List<TableRow> sample = sample(lines, separator);
         if (header(sample) < 0 || separator == Separator.BLANKS || separator == Separator.GAPS) {

@@ -28,6 +28,7 @@ public final class KnownPeers {
      *
      * @throws IllegalStateException if peers have been removed
      */
+    @SuppressWarnings("ReferenceEquality") // CLOSED is a sentinel
     public void unite(ImmutableList<PeerEntry> list) {
         if (index == CLOSED) {
             throw new IllegalStateException("peers have been removed");

@@ -244,6 +244,7 @@ public record GossipTheory(
         return number == Math.rint(number) ? text("%.0f", number) : text("%.3f", number);
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // dsim does not depend on Error Prone's annotations
     private static String text(String format, Object... arguments) {
         return String.format(Locale.ROOT, format, arguments);
     }

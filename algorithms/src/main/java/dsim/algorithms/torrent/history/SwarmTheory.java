@@ -93,6 +93,7 @@ public final class SwarmTheory {
         return distribution.torrent().pieces() + log2;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // dsim does not depend on Error Prone's annotations
     private static String text(String format, Object... arguments) {
         return String.format(Locale.ROOT, format, arguments);
     }

@@ -89,7 +89,7 @@ public record Metainfo(
         Set<List<String>> paths = new HashSet<>();
         Set<List<String>> folders = new HashSet<>();
         for (FileEntry file : files) {
-            checkArgument(file.isPadding || paths.add(file.path), "two files have the path " + file);
+            checkArgument(file.isPadding || paths.add(file.path), "two files have the path %s", file);
             for (int i = 1; i < file.path.size(); i++) {
                 folders.add(file.path.subList(0, i));
             }

@@ -148,6 +148,7 @@ final class Compilation {
                 .filter(error -> !(error.getSource() instanceof JavaSourceFile source) || used.contains(source))
                 .toList();
         Object first = relevant.get(0).getSource();
+        @SuppressWarnings("ReferenceEquality") // errors in one file share the same source object
         String shown = relevant.stream()
                 .filter(error -> error.getSource() == first)
                 .limit(ERRORS_MAX)

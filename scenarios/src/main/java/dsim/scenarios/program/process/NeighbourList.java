@@ -1,5 +1,6 @@
 package dsim.scenarios.program.process;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Range;
 import com.google.common.primitives.Ints;
@@ -135,7 +136,7 @@ final class NeighbourList {
                 host = sharesHost ? host : "";
             }
         }
-        return addresses;
+        return ImmutableList.copyOf(addresses);
     }
 
     private static boolean isPort(String word) {

@@ -161,7 +161,7 @@ final class NodeStyles {
             groupColours.put(group, next);
             colour = next;
         }
-        idle.remove(colour);
+        idle.remove(/* element */ colour);
         used.add(colour);
         return colour;
     }

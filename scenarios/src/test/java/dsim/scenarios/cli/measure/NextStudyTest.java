@@ -36,8 +36,9 @@ class NextStudyTest {
         """)
     void makesOnlyTheNeededChanges(String stop, int peers, String every, int seeds, String expected) {
         String yaml =
-                "stop: {%s}\nnodes: {seed: {run: gossip-seed}, p: {run: gossip-peer, count: %d, start: {every: %s}}}";
-        NextStudy next = study(yaml.formatted(stop, peers, every), seeds, "");
+                "stop: {%s}\nnodes: {seed: {run: gossip-seed}, p: {run: gossip-peer, count: %d, start: {every: %s}}}"
+                        .formatted(stop, peers, every);
+        NextStudy next = study(yaml, seeds, "");
 
         next.letEnoughPeersJoin();
 

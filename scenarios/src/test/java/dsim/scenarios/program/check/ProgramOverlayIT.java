@@ -29,16 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The overlay that rules with {@code link} and {@code unlink} read from programs. */
 class ProgramOverlayIT {
 
-    private static final String SCENARIO = """
-        stop: {at: 9s}
-        nodes:
-          p:
-            python: "peer.py {n}"
-            count: %d
-            start: {every: 10ms}
-            watch: [{line: '^add (.*)', link: $1}, {line: '^drop (.*)', unlink: $1}%s]
-        """;
-
     private PythonLab lab;
 
     @BeforeEach
@@ -53,7 +43,15 @@ class ProgramOverlayIT {
             own = socket.socket(type=socket.SOCK_DGRAM)
             own.bind(("", 6000 + n))
             """ + code + "\ntime.sleep(99)\n");
-        lab.write("s.yaml", SCENARIO.formatted(count, moreRules) + moreYaml);
+        lab.write("s.yaml", """
+            stop: {at: 9s}
+            nodes:
+              p:
+                python: "peer.py {n}"
+                count: %d
+                start: {every: 10ms}
+                watch: [{line: '^add (.*)', link: $1}, {line: '^drop (.*)', unlink: $1}%s]
+            """.formatted(count, moreRules) + moreYaml);
     }
 
     private Set<String> links() {

@@ -50,7 +50,7 @@ class LeaderIdsTest {
         Random random = new Random(seed);
         List<Integer> byRank = IntStream.range(0, NODES)
                 .boxed()
-                .sorted(Comparator.comparing(node -> -ids.get(node)))
+                .sorted(Comparator.comparingInt(node -> -ids.get(node)))
                 .toList();
         int first = random.nextInt(2);
         List<Integer> victims = List.of(byRank.get(first), byRank.get(random.nextInt(first + 1, NODES)));

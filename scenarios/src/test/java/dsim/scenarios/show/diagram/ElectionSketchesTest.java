@@ -27,17 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares each row of the sketches of elections with the events of the run. The id of each node is the number in its name. */
 class ElectionSketchesTest {
 
-    private static final String SCENARIO = """
-            seed: %d
-            stop: {at: 25s}
-            network: {latency: 5ms..40ms, loss: 15%%}
-            nodes: {%s p: {run: %s, count: 5, params: {order: %s, %s}}}
-            faults:
-              - {at: 4s, for: 6s, crash: p5}
-              - {at: 4s, for: 6s, crash: p1}
-              - {at: 12s, for: 7s, partition: [[p1, p2], [p3, p4, p5]]}
-            """;
-
     private final List<TraceEvent> events = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
 
@@ -67,8 +56,17 @@ class ElectionSketchesTest {
         String gcd = algorithm.equals("gcd-bully") ? "gcd: {run: gcd, params: {" + params + "}}," : "";
         ScenarioReader reader = new ScenarioReader(AlgorithmRegistry.ofClassPath());
         for (int seed = 1; seed <= 8; seed++) {
-            Scenario scenario = reader.read("faults.yaml", SCENARIO.formatted(seed, gcd, algorithm, order, params))
-                    .orThrow();
+            String yaml = """
+                    seed: %d
+                    stop: {at: 25s}
+                    network: {latency: 5ms..40ms, loss: 15%%}
+                    nodes: {%s p: {run: %s, count: 5, params: {order: %s, %s}}}
+                    faults:
+                      - {at: 4s, for: 6s, crash: p5}
+                      - {at: 4s, for: 6s, crash: p1}
+                      - {at: 12s, for: 7s, partition: [[p1, p2], [p3, p4, p5]]}
+                    """.formatted(seed, gcd, algorithm, order, params);
+            Scenario scenario = reader.read("faults.yaml", yaml).orThrow();
             SpaceTimeRecorder recorder = SpaceTimeRecorder.simulated().narrating(scenario);
             events.clear();
             ScenarioRun.of(scenario, recorder, new Log());

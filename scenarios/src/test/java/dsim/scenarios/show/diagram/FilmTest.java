@@ -32,15 +32,6 @@ class FilmTest {
 
     private static final long SECOND = 1_000_000_000;
 
-    private static final String GOSSIP = """
-            seed: 7
-            stop: {at: 90s}
-            network: {latency: %2$s}
-            nodes:
-              seed: {run: %1$s-seed, count: 3}
-              peer: {run: %1$s-peer, count: 10, start: {at: 1s, every: 3s}, params: {%3$s}}
-            """;
-
     private static final String TEXT = """
             stop: {at: 10s}
             nodes:
@@ -85,7 +76,14 @@ class FilmTest {
             gossip     | 5ms..50ms | seeds: seed
             """)
     void theSketchedMessageIsThePeersOwn(String protocol, String latency, String params) {
-        run(GOSSIP.formatted(protocol, latency, params));
+        run("""
+                seed: 7
+                stop: {at: 90s}
+                network: {latency: %2$s}
+                nodes:
+                  seed: {run: %1$s-seed, count: 3}
+                  peer: {run: %1$s-peer, count: 10, start: {at: 1s, every: 3s}, params: {%3$s}}
+                """.formatted(protocol, latency, params));
 
         assertEquals(1, sketches("way").size());
         Shown way = sketches("way").get(0);
