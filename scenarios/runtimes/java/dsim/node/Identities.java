@@ -156,7 +156,19 @@ public final class Identities {
 
     private static long keyOf(Class<?> type, String member) {
         boolean isOfProgram = seed != 0 && !type.getModule().isNamed();
-        return Entropy.mix((isOfProgram ? seed : 0) + nameOf(type).hashCode()) + member.hashCode();
+        return Entropy.mix((isOfProgram ? seed : 0) + hashOfName(nameOf(type))) + hashOfName(member);
+    }
+
+    /**
+     * The value of {@code name.hashCode()}. JDK 25 hashes classes early while it boots. That method would then initialize
+     * {@code ArraysSupport} too soon, after which no string outside Latin-1 could be hashed.
+     */
+    private static int hashOfName(String name) {
+        int hash = 0;
+        for (int i = 0; i < name.length(); i++) {
+            hash = 31 * hash + name.charAt(i);
+        }
+        return hash;
     }
 
     /** The name of a class, without the parts that vary between runs: the address of a hidden class and the running number of a lambda. */
