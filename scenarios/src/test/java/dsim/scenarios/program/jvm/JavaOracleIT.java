@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs print in the simulator what they print on a real JVM with loopback, with this JDK and with the newer ones that are here. */
+/** Programs print in the simulator what they print on a real JVM with loopback, with this JDK and with the others that are here. */
 @Tag("proof")
 @EnabledOnOs(OS.LINUX)
 class JavaOracleIT {
@@ -70,7 +70,7 @@ class JavaOracleIT {
     }
 
     /** Also JDK 17, 21 and 25, where a variable such as {@code JAVA21_HOME} says or where Debian puts them. */
-    private static Set<Path> jdks() throws IOException {
+    static Set<Path> jdks() throws IOException {
         Set<Path> homes = new LinkedHashSet<>(List.of(OWN_JDK));
         for (String release : List.of("17", "21", "25")) {
             Stream<String> installed = Stream.of(
