@@ -192,6 +192,21 @@ public final class LiveMessages {
                 .filter(sent -> arrival.subject().getClass().isInstance(sent.message()))
                 .min(likeliestFirst);
         found.ifPresent(underWayTo(arrival.node())::remove);
+        return found.or(() -> takeMisdirectedReply(arrival.subject(), lastCaller));
+    }
+
+    /** If equal requests have swapped their senders, the reply to one caller seems to be on its way to the other. */
+    private Optional<Sent> takeMisdirectedReply(Object reply, Address server) {
+        if (!isNode(server)) {
+            return Optional.empty();
+        }
+        Optional<Sent> found = underWay.values().stream()
+                .flatMap(Queue::stream)
+                .filter(sent -> sent.isReply()
+                        && sent.from().equals(server)
+                        && sent.message().equals(reply))
+                .min(Comparator.comparingLong(Sent::id));
+        found.ifPresent(sent -> underWay.values().forEach(queue -> queue.remove(sent)));
         return found;
     }
 

@@ -79,6 +79,23 @@ class LiveMessagesTest {
         assertEquals(List.of(4L, 2L, 3L), sendTimesOfArrivals());
     }
 
+    /** The port is p2's, but p1's equal request is older. So the first reply seems to go to p1, and arrives at p2. */
+    @Test
+    void drawsEachReplyOnceAlthoughEqualRequestsHaveSwappedTheirCallers() {
+        Address otherPort = Address.of("127.0.0.1:40002", 40002);
+        on(Kind.SEND, P1, P3, "request");
+        on(Kind.SEND, P2, P3, "request");
+        on(Kind.DELIVER, P3, PORT, "request");
+        on(Kind.SEND, P3, PORT, "reply");
+        on(Kind.DELIVER, P2, P3, "reply");
+        on(Kind.DELIVER, P3, otherPort, "request");
+        on(Kind.SEND, P3, otherPort, "reply");
+        on(Kind.DELIVER, P1, P3, "reply");
+
+        assertEquals(4, arrows(Kind.SEND).size());
+        assertEquals(List.of(1L, 4L, 2L, 7L), sendTimesOfArrivals());
+    }
+
     private void close(Address node, Address peer) {
         recorder.on(new TraceEvent().set(Kind.CLOSE, id, node, peer));
     }
