@@ -38,6 +38,8 @@ class InterruptionIT {
         Process process = Program.process(directory, "run", "endless.yaml", "--log", "columns");
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
             assertTrue(out.readLine().contains(" start "));
+            // The check has nothing to test until the first election has ended.
+            assertTrue(out.lines().skip(5_000).findFirst().isPresent());
 
             Program.signal(process, "INT");
 
