@@ -191,15 +191,20 @@ public final class LiveMessages {
                 .filter(sent -> isUnnamed || sent.from().equals(lastCaller))
                 .filter(sent -> arrival.subject().getClass().isInstance(sent.message()))
                 .min(likeliestFirst);
+        if (isNode(lastCaller)
+                && found.filter(sent -> sent.message().equals(arrival.subject()))
+                        .isEmpty()) {
+            Optional<Sent> misdirected = takeMisdirectedReply(arrival.subject(), lastCaller);
+            if (misdirected.isPresent()) {
+                return misdirected;
+            }
+        }
         found.ifPresent(underWayTo(arrival.node())::remove);
-        return found.or(() -> takeMisdirectedReply(arrival.subject(), lastCaller));
+        return found;
     }
 
     /** If equal requests have swapped their senders, the reply to one caller seems to be on its way to the other. */
     private Optional<Sent> takeMisdirectedReply(Object reply, Address server) {
-        if (!isNode(server)) {
-            return Optional.empty();
-        }
         Optional<Sent> found = underWay.values().stream()
                 .flatMap(Queue::stream)
                 .filter(sent -> sent.isReply()

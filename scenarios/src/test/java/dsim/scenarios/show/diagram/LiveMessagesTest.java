@@ -96,6 +96,21 @@ class LiveMessagesTest {
         assertEquals(List.of(1L, 4L, 2L, 7L), sendTimesOfArrivals());
     }
 
+    @Test
+    void prefersAnEqualReplyToTheOtherCallerToADifferentReply() {
+        Address otherPort = Address.of("127.0.0.1:40002", 40002);
+        on(Kind.SEND, P1, P3, "request");
+        on(Kind.SEND, P2, P3, "request");
+        on(Kind.DELIVER, P3, PORT, "request");
+        on(Kind.DELIVER, P3, otherPort, "request");
+        on(Kind.SEND, P3, PORT, "first reply");
+        on(Kind.SEND, P3, otherPort, "second reply");
+        on(Kind.DELIVER, P2, P3, "first reply");
+        on(Kind.DELIVER, P1, P3, "second reply");
+
+        assertEquals(List.of(1L, 2L, 5L, 6L), sendTimesOfArrivals());
+    }
+
     private void close(Address node, Address peer) {
         recorder.on(new TraceEvent().set(Kind.CLOSE, id, node, peer));
     }
