@@ -16,7 +16,7 @@ from typing import NamedTuple
 HERE = Path(__file__).resolve().parent
 NEEDS = (
     "The comparison needs a built dsim, and Debian's g++, libsimgrid-dev, libboost-dev and python3-simpy3."
-    " With --igraph, it needs only python3-igraph, and with --gossip only a JDK."
+    " With --igraph, it needs only the package igraph, and with --gossip only a JDK."
 )
 MESSAGES = 200_000
 GOSSIP_PEERS = 100

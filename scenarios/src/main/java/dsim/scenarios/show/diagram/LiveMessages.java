@@ -62,6 +62,9 @@ public final class LiveMessages {
     /** The addresses that a node has called first, so they are no temporary ports. */
     private final Set<Address> listeners = new HashSet<>();
 
+    /** The nodes that have sent a reply. */
+    private final Set<Address> servers = new HashSet<>();
+
     /** For each node that has been down, the id of the last message that was sent before it started. */
     private final Map<Address, Long> downUntil = new HashMap<>();
 
@@ -112,7 +115,9 @@ public final class LiveMessages {
                 if (!callers.containsKey(connection)) {
                     listeners.add(peer);
                 }
-                if (!sent.isReply()) {
+                if (sent.isReply()) {
+                    servers.add(sent.from());
+                } else {
                     requests.putIfAbsent(connection, sent);
                 }
                 if (!sent.isReply() || requests.containsKey(new Connection(peer, event.node()))) {
@@ -191,28 +196,29 @@ public final class LiveMessages {
                 .filter(sent -> isUnnamed || sent.from().equals(lastCaller))
                 .filter(sent -> arrival.subject().getClass().isInstance(sent.message()))
                 .min(likeliestFirst);
-        if (isNode(lastCaller)
-                && found.filter(sent -> sent.message().equals(arrival.subject()))
-                        .isEmpty()) {
-            Optional<Sent> misdirected = takeMisdirectedReply(arrival.subject(), lastCaller);
-            if (misdirected.isPresent()) {
-                return misdirected;
-            }
-        }
+        boolean isEqual =
+                found.filter(sent -> sent.message().equals(arrival.subject())).isPresent();
         found.ifPresent(underWayTo(arrival.node())::remove);
-        return found;
+        return isEqual || !servers.contains(lastCaller) ? found : exchange(found, arrival.subject(), lastCaller);
     }
 
-    /** If equal requests have swapped their senders, the reply to one caller seems to be on its way to the other. */
-    private Optional<Sent> takeMisdirectedReply(Object reply, Address server) {
-        Optional<Sent> found = underWay.values().stream()
+    /**
+     * If equal requests have swapped their senders, the reply to one caller seems to be on its way to the other. This
+     * takes that reply if it exists, and leaves {@code guess} in its place.
+     */
+    private Optional<Sent> exchange(Optional<Sent> guess, Object reply, Address server) {
+        Optional<Sent> equal = underWay.values().stream()
                 .flatMap(Queue::stream)
                 .filter(sent -> sent.isReply()
                         && sent.from().equals(server)
                         && sent.message().equals(reply))
                 .min(Comparator.comparingLong(Sent::id));
-        found.ifPresent(sent -> underWay.values().forEach(queue -> queue.remove(sent)));
-        return found;
+        for (Queue<Sent> queue : underWay.values()) {
+            if (equal.isPresent() && queue.remove(equal.get())) {
+                guess.ifPresent(queue::add);
+            }
+        }
+        return equal.or(() -> guess);
     }
 
     private static TraceEvent with(TraceEvent event, Address node, Address peer, Sent sent) {

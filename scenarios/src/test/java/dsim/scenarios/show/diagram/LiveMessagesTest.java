@@ -106,6 +106,7 @@ class LiveMessagesTest {
         on(Kind.SEND, P3, PORT, "first reply");
         on(Kind.SEND, P3, otherPort, "second reply");
         on(Kind.DELIVER, P2, P3, "first reply");
+        close(P2, P3);
         on(Kind.DELIVER, P1, P3, "second reply");
 
         assertEquals(List.of(1L, 2L, 5L, 6L), sendTimesOfArrivals());
