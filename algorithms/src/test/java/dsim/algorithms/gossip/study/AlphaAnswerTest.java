@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The numbers that the answer of {@code measure alpha} quotes for overlays with given degrees. */
@@ -32,9 +33,13 @@ class AlphaAnswerTest {
 
     private static AlphaReport report(
             Attachment.Rule rule, OverlayFits.Shape shape, Tally degrees, Optional<Preference> preference) {
+        return new AlphaReport(ImmutableList.of(fit(new Attachment(rule, 2, 0, 4), shape, degrees, preference)));
+    }
+
+    private static DegreeFit fit(
+            Attachment rule, OverlayFits.Shape shape, Tally degrees, Optional<Preference> preference) {
         OverlayFits fits = OverlayFits.of(List.of(degrees), shape, PowerLawStudy.Plan.discrete(20, Seed.of(1)), true);
-        AttachmentTheory theory = new AttachmentTheory(new Attachment(rule, 2, 0, 4));
-        return new AlphaReport(ImmutableList.of(new DegreeFit(theory, (int) degrees.n(), false, fits, preference)));
+        return new DegreeFit(new AttachmentTheory(rule), (int) degrees.n(), false, fits, preference);
     }
 
     private static AlphaReport preferential(Tally degrees, Optional<Preference> preference) {
@@ -106,5 +111,48 @@ class AlphaAnswerTest {
         assertEquals(
                 List.of(),
                 AlphaAnswer.remarks(preferential(FOUR_PEERS, Optional.empty())).paragraphs());
+    }
+
+    /** With m links and the weight k + a, theory has α = 3 + a/m. */
+    @ParameterizedTest
+    @CsvSource({"2, 2.5", "4, 2.75"})
+    void recommendsTheWeightThatGivesAnAlphaBelowThree(int links, double alpha) {
+        Attachment topHalf = new Attachment(Attachment.Rule.TOP_HALF, links, 0, 4);
+        Attachment minusOne = new Attachment(Attachment.Rule.PREFERENTIAL, links, -1, 4);
+        AlphaReport report = new AlphaReport(ImmutableList.of(
+                fit(topHalf, OverlayFits.Shape.EVEN, FOUR_PEERS, Optional.empty()),
+                fit(minusOne, OverlayFits.Shape.OPEN, FOUR_PEERS, Optional.empty())));
+
+        List<String> sentences = AlphaAnswer.of(report, true).sentences();
+
+        assertEquals(List.of(alpha), decimalsIn(sentences.get(sentences.size() - 1)));
+    }
+
+    @Test
+    void saysWhichWeightItsAlphaBelongsTo() {
+        Attachment rule = new Attachment(Attachment.Rule.PREFERENTIAL, 2, 1.5, 4);
+        DegreeFit fit = fit(rule, OverlayFits.Shape.OPEN, GAPPED, Optional.empty());
+
+        List<Double> quoted = decimalsIn(answer(new AlphaReport(ImmutableList.of(fit))));
+
+        assertEquals(1.5, quoted.get(0));
+        assertEquals(3 + 1.5 / 2, quoted.get(quoted.size() - 1));
+    }
+
+    /** The claim is about more than 20 peers with two links each. The usual fit gives 1 + n / (n/2 ln(4/2)) = 3.89. */
+    @ParameterizedTest
+    @CsvSource({
+        "CAPPED_RANDOM, 2, 20, true",
+        "CAPPED_RANDOM, 2, 18, false",
+        "CAPPED_RANDOM, 3, 20, false",
+        "UNIFORM, 2, 20, false"
+    })
+    void tracesTheClaimOnlyToCappedOverlaysOfItsSize(Attachment.Rule rule, int links, long peers, boolean isOrigin) {
+        Tally degrees = Tally.ofCounts(Map.of(2.0, peers / 2, 4.0, peers / 2));
+        DegreeFit fit = fit(new Attachment(rule, links, 0, 4), OverlayFits.Shape.CAPPED, degrees, Optional.empty());
+
+        String origin = AlphaAnswer.originOfTheClaim(List.of(fit)).orElse("");
+
+        assertEquals(isOrigin ? List.of(3.89) : List.of(), decimalsIn(origin));
     }
 }
