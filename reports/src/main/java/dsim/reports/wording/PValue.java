@@ -12,9 +12,15 @@ public final class PValue {
      * data.
      */
     public static String text(double p, int samples) {
-        if (p == 0) {
-            return "p < " + Numbers.significant(1.0 / samples, 1);
-        }
-        return "p = " + (p < 0.01 ? Numbers.significant(p, 1) : Numbers.fixed(p, 2));
+        return (p == 0 ? "p < " : "p = ") + digits(p, samples);
+    }
+
+    /** Returns the same value for a table: {@code 0.42}, or {@code <0.001}. */
+    public static String cell(double p, int samples) {
+        return (p == 0 ? "<" : "") + digits(p, samples);
+    }
+
+    private static String digits(double p, int samples) {
+        return p < 0.01 ? Numbers.significant(p == 0 ? 1.0 / samples : p, 1) : Numbers.fixed(p, 2);
     }
 }
