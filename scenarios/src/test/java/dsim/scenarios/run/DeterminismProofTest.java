@@ -11,13 +11,13 @@ import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.registry.AlgorithmRegistry;
+import dsim.scenarios.testkit.Jdks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,30 +67,10 @@ class DeterminismProofTest {
                         "-XX:+UnlockExperimentalVMOptions",
                         "-XX:hashCode=4"),
                 3_600));
-        for (Path java : otherJdks()) {
-            jvms.add(new OtherJvm(java.toString(), List.of(java.toString()), 3_600));
-        }
+        Jdks.home(Runtime.version().feature() == 17 ? 25 : 17)
+                .map(home -> home.resolve("bin/java").toString())
+                .ifPresent(java -> jvms.add(new OtherJvm(java, List.of(java), 3_600)));
         return jvms;
-    }
-
-    /** JDK 17, or 25 if this is 17, where a variable such as {@code JAVA17_HOME} says or where Debian puts it. */
-    private static List<Path> otherJdks() throws IOException {
-        String release = Runtime.version().feature() == 17 ? "25" : "17";
-        List<Path> homes = new ArrayList<>();
-        if (System.getenv("JAVA" + release + "_HOME") != null) {
-            homes.add(Path.of(System.getenv("JAVA" + release + "_HOME")));
-        } else if (Files.isDirectory(Path.of("/usr/lib/jvm"))) {
-            try (Stream<Path> all = Files.list(Path.of("/usr/lib/jvm"))) {
-                all.filter(home -> home.getFileName().toString().contains("-" + release + "-"))
-                        .sorted()
-                        .limit(1)
-                        .forEach(homes::add);
-            }
-        }
-        return homes.stream()
-                .map(home -> home.resolve("bin/java"))
-                .filter(Files::isExecutable)
-                .toList();
     }
 
     @BeforeEach

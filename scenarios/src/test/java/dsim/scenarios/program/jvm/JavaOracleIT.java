@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dsim.scenarios.cli.Main;
+import dsim.scenarios.testkit.Jdks;
 import dsim.scenarios.testkit.Shell;
 import java.io.File;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -72,17 +72,8 @@ class JavaOracleIT {
     /** Also JDK 17, 21 and 25, where a variable such as {@code JAVA21_HOME} says or where Debian puts them. */
     static Set<Path> jdks() throws IOException {
         Set<Path> homes = new LinkedHashSet<>(List.of(OWN_JDK));
-        for (String release : List.of("17", "21", "25")) {
-            Stream<String> installed = Stream.of(
-                            Objects.requireNonNullElse(new File("/usr/lib/jvm").listFiles(), new File[0]))
-                    .filter(home -> home.getName().contains("-" + release + "-"))
-                    .map(File::toString)
-                    .sorted();
-            Stream.concat(Stream.ofNullable(System.getenv("JAVA" + release + "_HOME")), installed)
-                    .map(Path::of)
-                    .filter(home -> Files.isExecutable(home.resolve("bin/javac")))
-                    .findFirst()
-                    .ifPresent(homes::add);
+        for (int release : List.of(17, 21, 25)) {
+            Jdks.home(release).ifPresent(homes::add);
         }
         return homes;
     }
