@@ -13,6 +13,8 @@ class PValueTest {
         "0.42, 100, p = 0.42, 0.42",
         "0.01, 100, p = 0.01, 0.01",
         "0.002, 500, p = 0.002, 0.002",
+        "0, 70, p < 0.02, <0.02",
+        "0, 10, p < 0.1, <0.1",
         "0, 1000, p < 0.001, <0.001"
     })
     void keepsTheFirstDigit(double p, int samples, String text, String cell) {

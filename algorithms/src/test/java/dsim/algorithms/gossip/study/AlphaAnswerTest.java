@@ -139,7 +139,7 @@ class AlphaAnswerTest {
         assertEquals(3 + 1.5 / 2, quoted.get(quoted.size() - 1));
     }
 
-    /** The claim is about more than 20 peers with two links each. The usual fit gives 1 + n / (n/2 ln(4/2)) = 3.89. */
+    /** The claim is about 20 or more peers with two links each. The usual fit gives 1 + n / (n/2 ln(4/2)) = 3.89. */
     @ParameterizedTest
     @CsvSource({
         "CAPPED_RANDOM, 2, 20, true",

@@ -21,6 +21,7 @@ import dsim.reports.stats.PowerLawStudy.Finding;
 import dsim.reports.stats.Scale;
 import dsim.reports.stats.TailLaw;
 import dsim.reports.stats.Tally;
+import dsim.reports.wording.PValue;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -131,9 +132,7 @@ public record PowerLawReport(String name, String read, Tally tally, PowerLawStud
         Optional<String> said = study.bootstrap().map(test -> {
             String samples = Numbers.grouped(test.samples()) + " samples, seed " + plan.seed()
                     + (plan.xMin().isPresent() ? "" : ", x_min fitted in each");
-            return (test.p() == 0
-                            ? "less than " + Numbers.significant(1.0 / test.samples(), 1)
-                            : "" + Numbers.exact(test.p()))
+            return (test.p() == 0 ? "less than " + PValue.bound(test.samples()) : Numbers.exact(test.p()))
                     + ", the share of samples from the fit that are at least as far from their own fits (" + samples
                     + ")";
         });
