@@ -40,11 +40,7 @@ public final class AgentThreads {
     }
 
     /** Programs print the ids of their threads, and {@code ThreadLocalRandom} depends on them. */
-    @Hook(
-            at = RESULT,
-            of = "java/lang/Thread.nextThreadID|java/lang/Thread$ThreadIdentifiers.next",
-            in = "java/lang/Thread",
-            firstEdition = 4)
+    @Hook(at = RESULT, of = "java/lang/Thread$ThreadIdentifiers.next", in = "java/lang/Thread", firstEdition = 4)
     public static long withoutTheirIds(long id) {
         return id - created;
     }

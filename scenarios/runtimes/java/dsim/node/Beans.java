@@ -48,7 +48,8 @@ public final class Beans {
                 JVM + "getTotalCompileTime",
                 "sun/management/GarbageCollectorImpl.getCollectionCount",
                 "sun/management/GarbageCollectorImpl.getCollectionTime",
-                THREADS + "getThreadAllocatedMemory0|" + THREADS + "getTotalThreadAllocatedMemory",
+                THREADS + "getThreadAllocatedMemory0",
+                THREADS + "getTotalThreadAllocatedMemory",
                 SYSTEM + "getTotalSwapSpaceSize0",
                 SYSTEM + "getFreeSwapSpaceSize0"
             },
@@ -101,10 +102,7 @@ public final class Beans {
 
     @Hook(
             at = BODY,
-            of = {
-                SYSTEM + "getFreeMemorySize0",
-                SYSTEM + "getCommittedVirtualMemorySize0|" + SYSTEM + "getCommittedVirtualMemorySize"
-            },
+            of = {SYSTEM + "getFreeMemorySize0", SYSTEM + "getCommittedVirtualMemorySize"},
             firstEdition = 4)
     public static long halfOfMachineMemory() {
         return MACHINE_BYTES / 2;

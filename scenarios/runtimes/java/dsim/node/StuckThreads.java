@@ -105,7 +105,7 @@ public final class StuckThreads {
     }
 
     static String place(Task task) {
-        return Reports.placeOrLibrary(Reports.stack(requireNonNull(task.thread)));
+        return Reports.placeOrLibrary(requireNonNull(task.thread).getStackTrace());
     }
 
     @Hook(at = RETURN, of = "java/util/concurrent/ThreadPoolExecutor.getTask", withThis = true)

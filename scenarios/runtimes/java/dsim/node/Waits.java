@@ -48,7 +48,7 @@ public final class Waits {
     }
 
     private static boolean isIn(Task task, String classPrefix, String method) {
-        for (StackTraceElement frame : Reports.stack(requireNonNull(task.thread))) {
+        for (StackTraceElement frame : requireNonNull(task.thread).getStackTrace()) {
             if (frame.getClassName().startsWith(classPrefix)
                     && frame.getMethodName().equals(method)) {
                 return true;

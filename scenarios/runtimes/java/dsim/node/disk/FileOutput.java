@@ -95,7 +95,7 @@ public final class FileOutput {
     }
 
     /** A channel writes all bytes to a file at once. */
-    @Hook(at = ENTRY, of = "sun/nio/ch/FileDispatcherImpl.write|sun/nio/ch/UnixFileDispatcherImpl.write")
+    @Hook(at = ENTRY, of = "sun/nio/ch/UnixFileDispatcherImpl.write")
     public static void beforeWriting(FileDescriptor descriptor, long address, int length) {
         if (Disk.isActive()) {
             onWrite(descriptor, NativeBytes.read(address, length), 0, length);

@@ -55,7 +55,7 @@ public final class NioFiles {
             of = {
                 CALLS + "stat",
                 CALLS + "lstat",
-                CALLS + "stat2|" + CALLS + "exists",
+                CALLS + "stat2",
                 CALLS + "access",
                 CALLS + "opendir",
                 CALLS + "realpath",
@@ -116,7 +116,7 @@ public final class NioFiles {
 
     @Hook(
             at = RETURN,
-            of = {CALLS + "stat", CALLS + "lstat", CALLS + "stat2|" + CALLS + "stat"})
+            of = {CALLS + "stat", CALLS + "lstat", CALLS + "stat2"})
     public static void afterStat(Path path, Object attributes) {
         Access access = Access.latest();
         if (access != null && !access.isOwn() && attributes != null) {

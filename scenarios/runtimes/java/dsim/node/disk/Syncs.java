@@ -27,8 +27,7 @@ public final class Syncs {
     /** The modes of {@link RandomAccessFile}, which are the same on every system. */
     private static final int RWS_OR_RWD = 4 | 8;
 
-    private static final String FILES = "sun/nio/ch/FileDispatcherImpl.";
-    private static final String UNIX_FILES = "sun/nio/ch/UnixFileDispatcherImpl.";
+    private static final String FILES = "sun/nio/ch/UnixFileDispatcherImpl.";
 
     /** The inode of each mapping, whose file may be closed by now. */
     private static final Map<FileDescriptor, Object> MAPPED = new WeakHashMap<>();
@@ -108,7 +107,7 @@ public final class Syncs {
         onOpen(PrivateField.DESCRIPTOR_NUMBER.getInt(file.getFD()), false, (mode & RWS_OR_RWD) != 0);
     }
 
-    @Hook(at = RETURN, of = FILES + "truncate|" + UNIX_FILES + "truncate")
+    @Hook(at = RETURN, of = FILES + "truncate")
     public static void afterTruncating(FileDescriptor descriptor) {
         if (isOn()) {
             announce("TRUNCATED", inode(PrivateField.DESCRIPTOR_NUMBER.getInt(descriptor)));
@@ -121,7 +120,7 @@ public final class Syncs {
         afterTruncating(file.getFD());
     }
 
-    @Hook(at = ENTRY, of = FILES + "force|" + UNIX_FILES + "force")
+    @Hook(at = ENTRY, of = FILES + "force")
     public static void beforeForce(FileDescriptor descriptor) {
         if (isOn() && descriptor.valid()) {
             announce("SYNC", inode(PrivateField.DESCRIPTOR_NUMBER.getInt(descriptor)));
@@ -134,7 +133,7 @@ public final class Syncs {
         descriptor.sync();
     }
 
-    @Hook(at = BODY, of = FILES + "duplicateForMapping|" + UNIX_FILES + "duplicateForMapping")
+    @Hook(at = BODY, of = FILES + "duplicateForMapping")
     public static FileDescriptor forMapping(FileDescriptor file) {
         FileDescriptor mapping = new FileDescriptor();
         if (isOn()) {

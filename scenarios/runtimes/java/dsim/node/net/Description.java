@@ -148,7 +148,7 @@ final class Description {
         return text.toString();
     }
 
-    /** The fields that serialization writes by default. A security manager may hide them. */
+    /** The fields that serialization writes by default. */
     private String showFields(Object object, int depth) {
         StringJoiner text = new StringJoiner(", ", "(", ")");
         try {
@@ -160,7 +160,7 @@ final class Description {
                     }
                 }
             }
-        } catch (IllegalAccessException | SecurityException | LinkageError e) {
+        } catch (IllegalAccessException | LinkageError e) {
             text.add("...");
         }
         return text.toString();

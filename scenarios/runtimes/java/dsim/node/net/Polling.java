@@ -61,7 +61,7 @@ public final class Polling {
         return wanted & ((descriptor.isReadable() ? POLLIN : 0) | (descriptor.isWritable() ? POLLOUT : 0));
     }
 
-    /** JDK 17 rounds timeouts down, and would poll through their last millisecond. */
+    /** A timeout of 0 lasts a millisecond, so that time passes for a caller that polls in a loop. */
     @Hook(at = BODY, of = "sun/nio/ch/Net.poll(Ljava/io/FileDescriptor;IJ")
     public static int poll(FileDescriptor socket, int wanted, long timeoutMillis) throws IOException {
         Descriptor descriptor = Descriptor.of(socket, Descriptor.class);

@@ -194,22 +194,12 @@ public final class SocketCalls {
         }
     }
 
-    @Hook(
-            at = BODY,
-            of = {
-                "sun/nio/ch/SocketDispatcher.preClose|sun/nio/ch/UnixDispatcher.implPreClose",
-                "sun/nio/ch/DatagramDispatcher.preClose|sun/nio/ch/UnixDispatcher.implPreClose"
-            })
+    @Hook(at = BODY, of = "sun/nio/ch/UnixDispatcher.implPreClose")
     public static void beginClose(FileDescriptor socket) throws IOException {
         Descriptor.of(socket, Descriptor.class).isClosing = true;
     }
 
-    @Hook(
-            at = BODY,
-            of = {
-                "sun/nio/ch/SocketDispatcher.close|sun/nio/ch/UnixDispatcher.close",
-                "sun/nio/ch/DatagramDispatcher.close|sun/nio/ch/UnixDispatcher.close"
-            })
+    @Hook(at = BODY, of = "sun/nio/ch/UnixDispatcher.close")
     public static void close(FileDescriptor socket) {
         if (Descriptor.remove(PrivateField.DESCRIPTOR_NUMBER.getInt(socket)) instanceof Endpoint endpoint) {
             endpoint.close();

@@ -92,7 +92,7 @@ public final class Transfers {
                 .send(NativeBytes.read(address, length), Structures.readSocketAddress(target));
     }
 
-    @Hook(at = BODY, of = "sun/nio/ch/FileChannelImpl.transferTo0|sun/nio/ch/FileDispatcherImpl.transferTo0")
+    @Hook(at = BODY, of = "sun/nio/ch/FileDispatcherImpl.transferTo0")
     public static long sendFile() {
         return UNSUPPORTED;
     }

@@ -52,7 +52,7 @@ final class MainThread extends Thread {
         Scheduler.await(() -> false, Scheduler.NEVER);
     }
 
-    /** From release 25, {@code main} may lack its parameter, and belong to an instance. */
+    /** The method {@code main} may lack its parameter, and belong to an instance. */
     private void callMain(Class<?> type) throws ReflectiveOperationException {
         Method main = findMain(type, String[].class)
                 .or(() -> findMain(type))

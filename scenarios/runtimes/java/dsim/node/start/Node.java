@@ -132,7 +132,7 @@ public final class Node {
         StuckThreads.onEnd();
         Set<String> places = new LinkedHashSet<>();
         for (Thread thread : Scheduler.threads()) {
-            places.add(Reports.portable(Reports.place(Reports.stack(thread))));
+            places.add(Reports.portable(Reports.place(thread.getStackTrace())));
         }
         places.remove("");
         return Channel.sendLast("waiting", places.toArray());

@@ -21,15 +21,13 @@ final class Watchdog extends Thread {
         setDaemon(true);
     }
 
-    /** A security manager would take monitors. */
     @Override
-    @SuppressWarnings("removal")
     public void run() {
         boolean isWanted = disk.exists(); // loads its classes while the parent waits
         Scheduler.arrive();
         while (isWanted) {
             Unsafe.getUnsafe().park(false, INTERVAL_NANOS);
-            isWanted = System.getSecurityManager() != null || disk.exists();
+            isWanted = disk.exists();
         }
         throw Channel.abandon();
     }

@@ -2,6 +2,7 @@ package dsim.scenarios.program.jvm.rewrite;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
 import dsim.node.Hook;
 import dsim.scenarios.program.ProgramSettings.Edition;
 import java.lang.reflect.Method;
@@ -27,10 +28,7 @@ final class Rules {
                 .sorted(Comparator.comparing((Rule rule) -> rule.caller().isEmpty())
                         .thenComparing(rule -> rule.method().toString()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        ImmutableListMultimap.Builder<String, Rule> index = ImmutableListMultimap.builder();
-        unused.forEach(rule ->
-                rule.targets().stream().map(Rule.Target::name).distinct().forEach(name -> index.put(name, rule)));
-        byName = index.build();
+        byName = Multimaps.index(unused, rule -> rule.target().name());
     }
 
     boolean hasTarget(String name) {

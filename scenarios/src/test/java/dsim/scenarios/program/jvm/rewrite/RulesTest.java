@@ -12,7 +12,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 class RulesTest {
 
-    @Hook(at = Hook.Place.BODY, of = "a/Socket.close|a/Base.close")
+    @Hook(at = Hook.Place.BODY, of = "a/Socket.close")
     public static int close(int descriptor) {
         return descriptor;
     }
@@ -20,7 +20,7 @@ class RulesTest {
     @ParameterizedTest
     @CsvSource({
         "a/Socket, (I)I, true",
-        "a/Base, (IZ)I, true",
+        "a/Socket, (IZ)I, true",
         "a/Other, (I)I, false",
         "a/Socket, (J)I, false",
         "a/Socket, ()I, false",
