@@ -7,6 +7,7 @@ import dsim.document.Answer;
 import dsim.document.Facts;
 import dsim.document.Section;
 import dsim.document.Table;
+import dsim.document.Value;
 import dsim.scenarios.hunt.Repetition;
 import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.run.RunResult;
@@ -83,40 +84,66 @@ public record Divergence(
 
     /** The reason, and verdict, checks, faults and metrics side by side. */
     ImmutableList<Section> sections() {
-        Results now = Results.of(again);
-        return ImmutableList.of(
-                Facts.topLevel(
+        return ImmutableList.<Section>builder()
+                .add(Facts.topLevel(
                         Facts.fact("why", why()),
-                        new Facts.Fact("reproducedBy", isUnexplained() ? "" : "reproduced by", origin)),
-                table(now, "verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
-                table(now, "comparedChecks", "Checks", Results.Key::isOutcomeOfCheck),
-                table(now, "comparedFaults", "Faults", key -> isCompared(key, Results.FAULTS)),
-                metrics());
+                        new Facts.Fact("reproducedBy", isUnexplained() ? "" : "reproduced by", origin)))
+                .addAll(tables(stored, Optional.of(Results.of(again))))
+                .build();
     }
 
     Table metrics() {
-        return table(Results.of(again), "comparedMetrics", "Metrics", key -> isCompared(key, Results.METRICS));
+        return tables(stored, Optional.of(Results.of(again))).getLast();
     }
 
-    /** Values that releases have added since the record was written are left out. */
-    private boolean isCompared(Results.Key key, String field) {
-        return key.field().equals(field)
-                && stored.map(results -> results.values().containsKey(key)).orElse(true);
+    /// The tables of the verdict, the checks, the faults and the metrics. Missing results have no visible column.
+    static List<Table> tables(Optional<Results> stored, Optional<Results> now) {
+        Columns columns = new Columns(stored, now);
+        return List.of(
+                columns.table("verdicts", "Verdict", key -> key.field().equals(Results.VERDICT)),
+                columns.table("comparedChecks", "Checks", columns::isShownOfCheck),
+                columns.table("comparedFaults", "Faults", key -> columns.isCompared(key, Results.FAULTS)),
+                columns.table("comparedMetrics", "Metrics", key -> columns.isCompared(key, Results.METRICS)));
     }
 
-    private Table table(Results now, String name, String title, Predicate<Results.Key> isShown) {
-        Results before = stored.orElseGet(() -> new Results(ImmutableMap.of()));
-        List<Results.Key> keys = Sets.union(
-                        before.values().keySet(), now.values().keySet())
-                .stream()
-                .filter(isShown)
-                .sorted(Comparator.comparing(Results.Key::name)
-                        .thenComparing(key -> !key.part().equals(Results.VALUE)))
-                .toList();
-        return Table.of(name, keys.isEmpty() ? "" : title, keys)
-                .words("name", "name", key -> key)
-                .numbers("recorded", stored.isPresent() ? "recorded" : "", before::shown)
-                .numbers("now", "now", now::shown)
-                .build();
+    private record Columns(Optional<Results> stored, Optional<Results> now) {
+
+        private static final Results NONE = new Results(ImmutableMap.of());
+
+        /** Values that releases have added since the record was written are left out. */
+        boolean isCompared(Results.Key key, String field) {
+            return key.field().equals(field)
+                    && stored.map(results -> results.values().containsKey(key)).orElse(true);
+        }
+
+        /// A vacuous check holds, but must not look as if it had passed.
+        boolean isShownOfCheck(Results.Key key) {
+            return key.isOutcomeOfCheck()
+                    || (key.isVacuityOfCheck() && stored.orElse(NONE).get(key).equals(true));
+        }
+
+        private static Value shown(Results results, Results.Key key) {
+            if (key.isVacuityOfCheck() && results.get(key) instanceof Boolean isVacuous) {
+                return Value.of(isVacuous ? "yes" : "no"); // a boolean would print as "passed" or "FAILED"
+            }
+            return results.shown(key);
+        }
+
+        Table table(String name, String title, Predicate<Results.Key> isShown) {
+            Results before = stored.orElse(NONE);
+            Results after = now.orElse(NONE);
+            List<Results.Key> keys = Sets.union(
+                            before.values().keySet(), after.values().keySet())
+                    .stream()
+                    .filter(isShown)
+                    .sorted(Comparator.comparing(Results.Key::name)
+                            .thenComparing(key -> !key.part().equals(Results.VALUE)))
+                    .toList();
+            return Table.of(name, keys.isEmpty() ? "" : title, keys)
+                    .words("name", "name", key -> key)
+                    .numbers("recorded", stored.isPresent() ? "recorded" : "", key -> shown(before, key))
+                    .numbers("now", now.isPresent() ? "now" : "", key -> shown(after, key))
+                    .build();
+        }
     }
 }

@@ -13,9 +13,12 @@ import dsim.document.Table;
 import dsim.document.Value;
 import dsim.live.Step;
 import dsim.scenarios.live.recording.ReplayedRecording;
+import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.record.Replay;
+import dsim.scenarios.run.record.RunRecord;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.storage.Results;
+import dsim.scenarios.storage.StoredRecord;
 import dsim.trace.Digest;
 import java.util.List;
 import java.util.MissingResourceException;
@@ -39,6 +42,9 @@ public final class ReplayReport {
                 Facts.fact("now", run(replay.again().marks(), replay.again().digest())),
                 Facts.fact(
                         "by", RecordedRun.versions(verification.run().stored().origin()))));
+        if (verification.run().stored().origin().programs().isPresent()) {
+            sections.add(verified(false, "no: the replay differs from the record"));
+        }
         Divergence divergence = verification.run().beside(replay.again());
         sections.addAll(divergence.sections());
         sections.add(new Paragraphs("corrected", "Corrected results", verification.correctedResults()));
@@ -87,6 +93,28 @@ public final class ReplayReport {
                 Status.INCONCLUSIVE,
                 "these are the stored results; the replay that would verify them needs data that are missing",
                 List.of(facts, values));
+    }
+
+    /// Reports the stored results of a record whose programs have not run to the end. The tables have the keys of a
+    /// [Divergence], so that a script reads both reports in the same way.
+    public static Document ofUnverified(StoredRecord stored) throws BrokenRecordException {
+        RunRecord record = RunRecord.parse(stored.text());
+        Facts facts = Facts.topLevel(
+                Facts.fact("recorded", run(record.marks(), record.digest())),
+                Facts.fact("by", RecordedRun.versions(stored.origin())));
+        return Document.of(
+                record.plan().name() + ": the record, without a replay",
+                Status.INCONCLUSIVE,
+                "these are the stored results; only a replay of the programs can verify them",
+                ImmutableList.<Section>builder()
+                        .add(facts, verified(false, "no: the programs were not replayed"))
+                        .addAll(Divergence.tables(Optional.of(stored.results()), Optional.empty()))
+                        .build());
+    }
+
+    /// Says whether a replay has confirmed the stored results.
+    static Facts verified(boolean isVerified, String inWords) {
+        return Facts.topLevel(new Facts.Fact("verified", "", isVerified), new Facts.Fact("", "verified", inWords));
     }
 
     private static Document document(String name, String summary, List<Section> sections, Divergence divergence) {

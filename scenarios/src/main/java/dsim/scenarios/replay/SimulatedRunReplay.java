@@ -89,7 +89,14 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
     }
 
     private RunReport report() {
-        return new RunReport(verification.replay().again()).charts(timeline);
+        RunReport report = new RunReport(verification.replay().again()).charts(timeline);
+        boolean hasPrograms = verification.run().stored().origin().programs().isPresent();
+        if (hasPrograms && verification.difference().isEmpty()) {
+            ReplayReport.verified(true, "yes: the programs have repeated the stored run")
+                    .facts()
+                    .forEach(report::fact);
+        }
+        return report;
     }
 
     private RunInputs inputs() {

@@ -37,6 +37,9 @@ public record Results(ImmutableMap<Key, Object> values) {
     /** The part of a check that says whether it passed. */
     private static final String HOLDS = "holds";
 
+    /// The part of a check that says whether it had nothing to judge.
+    private static final String VACUOUS = "vacuous";
+
     /** The part of a metric that is the metric itself. */
     public static final String VALUE = "value";
 
@@ -60,6 +63,10 @@ public record Results(ImmutableMap<Key, Object> values) {
 
         public boolean isOutcomeOfCheck() {
             return field.equals(CHECKS) && part.equals(HOLDS);
+        }
+
+        public boolean isVacuityOfCheck() {
+            return field.equals(CHECKS) && part.equals(VACUOUS);
         }
 
         /** Whether this is a result of that name, or a check on it. */
@@ -148,7 +155,7 @@ public record Results(ImmutableMap<Key, Object> values) {
         if (!(get(check) instanceof Boolean holds)) {
             return Value.NONE;
         }
-        boolean isVacuous = get(new Key(CHECKS, check.name(), "vacuous")).equals(true);
+        boolean isVacuous = get(new Key(CHECKS, check.name(), VACUOUS)).equals(true);
         if (isVacuous) {
             return Value.of("vacuous");
         }

@@ -1,0 +1,113 @@
+package dsim.scenarios.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dsim.scenarios.testkit.JavaLab;
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/// The replay of a record with programs shows the stored results, and says whether it has verified them. Release 0.23.0
+/// wrote the record on JDK 17, and its program prints the version of the JDK.
+class StoredResultsIT {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private JavaLab lab;
+
+    @BeforeEach
+    void copyRecord(@TempDir Path directory) throws IOException {
+        lab = new JavaLab(directory);
+        lab.copy(Path.of("src/test/resources/dsim/scenarios/program/jvm/jdk17"), "");
+    }
+
+    @Test
+    void areShownWithoutConsent() throws IOException {
+        assertShownUnverified("replay record", 2);
+    }
+
+    @Test
+    void areShownIfTheReplayDiverges() throws IOException {
+        assertShownUnverified("replay record --run-programs", 3);
+    }
+
+    @Test
+    void areShownIfTheProgramIsMissing() throws IOException {
+        Files.delete(lab.directory().resolve("Agent.java"));
+
+        assertShownUnverified("replay record --run-programs", 2);
+    }
+
+    @Test
+    void areShownIfTheProgramCannotRun() throws IOException {
+        lab.program("Agent", "new ProcessBuilder(\"true\").start();");
+
+        assertShownUnverified("replay record --run-programs", 2);
+    }
+
+    @Test
+    void areVerifiedByAnIdenticalReplay() throws IOException {
+        lab.dsim("run agent.yaml --out new").assertSays(1);
+
+        JsonNode report = json("replay new --run-programs", 0);
+
+        assertEquals("true", report.get("verified").toString());
+        assertEquals("fail", report.get("verdict").asString());
+    }
+
+    @Test
+    void tellAVacuousCheckFromAPassedOne() throws IOException {
+        lab.program("Agent", "System.exit(1);");
+        lab.write("s.yaml", "{stop: {at: 1s}, nodes: {p: {java: Agent.java}}, expect: [{always: {never-prints: x}}]}");
+        lab.dsim("run s.yaml --out new").assertSays(5);
+
+        Map<String, String> checks = recorded(json("replay new", 2), "comparedChecks");
+
+        assertEquals("yes", checks.get("always never-prints 'x'.vacuous"), checks.toString());
+    }
+
+    @Test
+    void areNotShownIfTheRecordWasModified() throws IOException {
+        Path record = lab.directory().resolve("record/run.json");
+        Files.writeString(record, Files.readString(record).replace("\"pass\"", "\"fail\""));
+
+        Shell.Said said = lab.dsim("replay record");
+
+        said.assertSays(2);
+        assertEquals("", said.out());
+    }
+
+    private void assertShownUnverified(String command, int exitCode) throws IOException {
+        JsonNode report = json(command, exitCode);
+
+        assertEquals("false", report.get("verified").toString());
+        assertEquals(Map.of("verdict", "pass"), recorded(report, "verdicts"));
+        assertEquals(
+                Map.of("always no-exception", "true", "finally prints 'Java/17'", "true"),
+                recorded(report, "comparedChecks"));
+        assertEquals("219", recorded(report, "comparedMetrics").get("messages.bytes"));
+        lab.dsim(command).assertSays(exitCode, "verified no", "verdict pass", "'Java/17' passed", "messages.bytes 219");
+    }
+
+    private JsonNode json(String command, int exitCode) throws IOException {
+        Shell.Said said = lab.dsim(command + " --json");
+        said.assertSays(exitCode);
+        return JSON.readTree(said.out());
+    }
+
+    private static Map<String, String> recorded(JsonNode report, String table) {
+        Map<String, String> values = new LinkedHashMap<>();
+        report.get(table)
+                .forEach(row -> values.put(
+                        row.get("name").asString(), row.get("recorded").asString()));
+        return values;
+    }
+}
