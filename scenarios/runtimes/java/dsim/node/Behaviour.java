@@ -140,6 +140,12 @@ public enum Behaviour {
     HASH_SEED_PER_NODE(8),
     /** A group with a {@code link} rule has {@code hash: own} by default. */
     OWN_HASHES_IN_OVERLAYS(8),
+    /// A Java thread without a name, such as a virtual thread, is reported by its id.
+    UNNAMED_THREADS_BY_ID(9),
+    /// An uncaught `ThreadDeath` counts like any other error.
+    REPORTED_THREAD_DEATH(9),
+    /// Python's `multiprocessing` has the start methods `spawn` and `forkserver`, instead of always forking.
+    START_METHODS(9),
     ;
 
     private final int firstEdition;

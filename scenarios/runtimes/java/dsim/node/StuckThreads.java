@@ -101,7 +101,11 @@ public final class StuckThreads {
     }
 
     private static String name(Task task) {
-        return "'" + requireNonNull(task.thread).getName() + "'";
+        Thread thread = requireNonNull(task.thread);
+        if (thread.getName().isEmpty() && Edition.has(Behaviour.UNNAMED_THREADS_BY_ID)) {
+            return (thread.isVirtual() ? "virtual thread #" : "thread #") + thread.threadId();
+        }
+        return "'" + thread.getName() + "'";
     }
 
     static String place(Task task) {

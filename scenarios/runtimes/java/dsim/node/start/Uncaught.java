@@ -2,6 +2,8 @@ package dsim.node.start;
 
 import static dsim.node.Hook.Place.ENTRY;
 
+import dsim.node.Behaviour;
+import dsim.node.Edition;
 import dsim.node.Hook;
 import dsim.node.Memory;
 import dsim.node.Refusals;
@@ -27,7 +29,6 @@ public final class Uncaught {
         Thread.setDefaultUncaughtExceptionHandler(Uncaught::report);
     }
 
-    /** Before release 20, {@code Thread.stop} ends a thread by an error that is not reported. */
     private static void report(Thread thread, Throwable error) {
         Throwable cause = error;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++, cause = cause.getCause()) {
@@ -36,7 +37,8 @@ public final class Uncaught {
                 throw Reports.unsupported(limit, cause.getStackTrace());
             }
         }
-        if (!error.getClass().getName().equals("java.lang.ThreadDeath")) {
+        if (!error.getClass().getName().equals("java.lang.ThreadDeath")
+                || Edition.has(Behaviour.REPORTED_THREAD_DEATH)) {
             Reports.exception(Memory.withPlace(error));
         }
     }

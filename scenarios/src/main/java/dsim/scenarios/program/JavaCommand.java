@@ -26,6 +26,10 @@ public record JavaCommand(
         ImmutableList<String> arguments) {
 
     private static final String PREVIEW = "--enable-preview";
+
+    /// The property into which the JDK's launcher turns `--source`.
+    private static final String SOURCE = "-Djdk.internal.javac.source=";
+
     private static final Pattern PASSED = Pattern.compile(
             "-D.+|-(ea|da|enableassertions|disableassertions)(:.*)?|-X(mx|ss)[0-9]+[kKmMgG]?|--add-(opens|exports)=.+|"
                     + "-XX:ActiveProcessorCount=[1-9][0-9]{0,3}|"
@@ -56,17 +60,28 @@ public record JavaCommand(
         while (word.startsWith("-") && !word.equals("-jar")) {
             if (word.matches("-cp|-classpath|--class-path")) {
                 classPath = Optional.of(take(words));
+            } else if (word.matches("--source(=.*)?")) {
+                String release = word.contains("=") ? word.substring(word.indexOf('=') + 1) : take(words);
+                checkArgument(
+                        release.matches("[0-9]{1,3}"),
+                        "expected a release of Java after --source, such as 25, but found '%s'",
+                        release);
+                options.add(SOURCE + release);
             } else if (!IGNORED.matcher(word).matches()) {
                 String option = word.matches("--add-(opens|exports)") ? word + "=" + take(words) : word;
                 checkArgument(
                         PASSED.matcher(option).matches(),
-                        "the option '%s' is not supported; there are -cp, -jar, -D, -ea, -Xmx, -Xss, -XX:ActiveProcessorCount, --add-opens and --enable-preview",
+                        "the option '%s' is not supported; there are -cp, -jar, -D, -ea, -Xmx, -Xss, -XX:ActiveProcessorCount, --add-opens, --source and --enable-preview",
                         option);
                 options.add(option);
             }
             word = take(words);
         }
         Kind kind = kindOf(word);
+        checkArgument(
+                kind == Kind.SOURCE || releaseIn(options).isEmpty(),
+                "--source needs a source file such as Main.java, but found '%s'",
+                word);
         String main = kind == Kind.JAR ? take(words) : word;
         if (kind == Kind.REGISTRY) {
             words.removeIf(each -> each.startsWith("-J"));
@@ -107,6 +122,27 @@ public record JavaCommand(
         return word.endsWith(".java") ? Kind.SOURCE : Kind.CLASS;
     }
 
+    /// The release of Java that `--source` names.
+    public Optional<Integer> release() {
+        return releaseIn(options);
+    }
+
+    private static Optional<Integer> releaseIn(List<String> options) {
+        return options.stream()
+                .filter(option -> option.startsWith(SOURCE))
+                .map(option -> Integer.valueOf(option.substring(SOURCE.length())))
+                .reduce((_, last) -> last);
+    }
+
+    /// The options that the compiler needs too, apart from the [#release].
+    public List<String> compilerOptions() {
+        return options.stream().filter(JavaCommand::isForCompiler).toList();
+    }
+
+    private static boolean isForCompiler(String option) {
+        return option.equals(PREVIEW) || option.startsWith("--add-exports");
+    }
+
     /**
      * This command with only the parts that decide which code runs. Its options are those that the compiler needs too.
      */
@@ -114,7 +150,7 @@ public record JavaCommand(
         return new JavaCommand(
                 ImmutableMap.of(),
                 options.stream()
-                        .filter(option -> option.equals(PREVIEW) || option.startsWith("--add-exports"))
+                        .filter(option -> isForCompiler(option) || option.startsWith(SOURCE))
                         .collect(ImmutableList.toImmutableList()),
                 classPath,
                 kind,

@@ -48,6 +48,8 @@ class JavaCommandTest {
         "a.jar, -jar a.jar",
         "Main.class, without '.class'",
         "-javaagent:a.jar Main, is not supported",
+        "--source Main.java, expected a release",
+        "--source 25 Main, needs a source file",
         "rmiregistry x, expected a port"
     })
     void refusesWhatIsNoCommand(String line, String hint) {

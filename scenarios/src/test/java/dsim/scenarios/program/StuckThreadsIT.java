@@ -7,6 +7,8 @@ import dsim.scenarios.testkit.PythonLab;
 import dsim.scenarios.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +138,32 @@ class StuckThreadsIT {
                         "nested raised a deadlock: 'main' waits for 'x' at Main.java:30, 'x' waits for 'main' at Main.java:29",
                         "rmi raised a deadlock: 'main' waits for 'RMI TCP Connection",
                         "20.000 s joined raised a deadlock: 'main' waits for 'x' at Main.java:33");
+    }
+
+    @Test
+    void namesVirtualThreadsByTheirIds() throws IOException {
+        JavaLab lab = new JavaLab(directory);
+        lab.write("Main.java", """
+                Thread lock(Object first, Object second) {
+                    return Thread.startVirtualThread(() -> {
+                        synchronized (first) { LockSupport.parkNanos(1_000_000); synchronized (second) {} }
+                    });
+                }
+                void main() throws Exception {
+                    Thread one = lock("a", "b"), other = lock("b", "a");
+                    IO.println("ids " + one.threadId() + " " + other.threadId());
+                    one.join();
+                }""");
+
+        Shell.Said said = lab.run("nodes: {a: {java: Main.java}}");
+
+        MatchResult ids = Pattern.compile("ids (\\d+) (\\d+)")
+                .matcher(said.out())
+                .results()
+                .findFirst()
+                .orElseThrow();
+        said.assertSays(1, "virtual thread #" + ids.group(1) + " waits for virtual thread #" + ids.group(2));
+        lab.run("nodes: {a: {java: Main.java, edition: 8}}").assertSays(1, "'' waits for ''");
     }
 
     @Test

@@ -45,6 +45,7 @@ import javax.tools.ToolProvider;
 final class Compilation {
 
     private static final int ERRORS_MAX = 3;
+    private static final int OLDEST_RELEASE = 8;
 
     private final ClassPath program;
     private final Path folder;
@@ -116,20 +117,33 @@ final class Compilation {
 
     /** Texts are joined by plain code, with which a node starts faster. */
     private List<String> options() {
-        List<String> options = Lists.newArrayList(
-                "-proc:none",
-                "-nowarn",
-                "-XDstringConcat=inline",
-                "-Xmaxerrs",
-                "10000",
-                "--limit-modules",
-                String.join(",", Jdk.modules(program.edition())));
+        List<String> options =
+                Lists.newArrayList("-proc:none", "-nowarn", "-XDstringConcat=inline", "-Xmaxerrs", "10000");
         if (program.edition().has(Behaviour.VARIABLE_NAMES)) {
             options.add("-g");
         }
-        options.addAll(program.command().program().options());
-        Collections.addAll(options, "-source", String.valueOf(Runtime.version().feature()));
+        options.addAll(program.command().compilerOptions());
+        Optional<Integer> release = program.command().release();
+        if (release.isPresent()) { // without --limit-modules, because an older release lacks some of the modules
+            requireSupported(release.get(), options.contains("--enable-preview"));
+            Collections.addAll(options, "--release", release.get().toString());
+        } else {
+            Collections.addAll(
+                    options, "-source", String.valueOf(Runtime.version().feature()));
+            Collections.addAll(options, "--limit-modules", String.join(",", Jdk.modules(program.edition())));
+        }
         return options;
+    }
+
+    private static void requireSupported(int release, boolean hasPreview) {
+        int newest = Runtime.version().feature();
+        if (release < OLDEST_RELEASE || release > newest) {
+            throw new NotStartedException("this JDK cannot compile with --source " + release + ": name a release from "
+                    + OLDEST_RELEASE + " to " + newest + ", or set JAVA_HOME to another JDK");
+        } else if (hasPreview && release != newest) {
+            throw new NotStartedException(
+                    "this JDK has only the preview features of Java " + newest + ": write --source " + newest);
+        }
     }
 
     /**
