@@ -410,12 +410,6 @@ def close_all() -> None:
     descriptors.clear()
 
 
-def share_descriptors() -> None:
-    """Counts the descriptors that a new process inherits."""
-    for endpoint in descriptors.values():
-        endpoint.references += 1
-
-
 def export_state() -> tuple[Any, ...]:
     """The state of this module that all processes of the node share.
 

@@ -275,6 +275,11 @@ def flush_all() -> None:
                 file.flush()
 
 
+def forget_open_files() -> None:
+    """A new process must not flush what its parent has buffered."""
+    _open_files.clear()
+
+
 def once_mounted(real: Callable[..., Any], simulated: Callable[..., Any]) -> Callable[..., Any]:
     """The server imports modules that store these functions, but itself works on the real file system."""
     return lambda *args, **options: (simulated if disk.is_mounted() else real)(*args, **options)

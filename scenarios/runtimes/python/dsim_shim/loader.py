@@ -80,6 +80,13 @@ def run_main(path: str, module_name: str, arguments: list[str]) -> None:
         vars(runpy)["_run_module_as_main"](module_name)
 
 
+def import_main(path: str) -> None:
+    """Imports the main file again, as a child of `multiprocessing` does."""
+    main = sys.modules["__main__"] = sys.modules["__mp_main__"] = types.ModuleType("__mp_main__")
+    vars(main).update(__file__=path, __builtins__=builtins)
+    exec(_load(path), vars(main))
+
+
 def install(directory: str) -> None:
     global cache
     cache = directory

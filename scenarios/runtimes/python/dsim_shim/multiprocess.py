@@ -1,4 +1,4 @@
-"""Adapts `multiprocessing`: it always forks, its semaphores wait in virtual time, and its managers use TCP."""
+"""Adapts `multiprocessing`: its semaphores wait in virtual time, and its managers use TCP."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import mmap
 import sys
 from typing import Any
 
-from . import reports, scheduler
+from . import edition, reports, scheduler
 from .patching import after_import, replace
 
 RECURSIVE_MUTEX = 0
@@ -67,7 +67,10 @@ class SemLock:
         self._acquired = 0
 
 
-def _always_fork(context: Any) -> None:
+def _adapt_start_methods(context: Any) -> None:
+    if edition.has("START_METHODS"):
+        importlib.import_module(".spawning", __package__).install(context)
+        return
     forking = context._default_context._default_context = context._concrete_contexts["fork"]
     context._concrete_contexts.update(dict.fromkeys(context._concrete_contexts, forking))
     replace(importlib.import_module("_multiprocessing"), SemLock=SemLock)
@@ -92,7 +95,7 @@ def _report_exceptions(process: Any) -> None:
     replace(process.BaseProcess, _bootstrap=bootstrap_and_report)
 
 
-def install() -> None:
-    after_import("multiprocessing.context", _always_fork)
+def start() -> None:
+    after_import("multiprocessing.context", _adapt_start_methods)
     after_import("multiprocessing.process", _report_exceptions)
     after_import("multiprocessing.connection", lambda connection: replace(connection, default_family="AF_INET"))

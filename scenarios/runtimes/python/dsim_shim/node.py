@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import atexit
 import contextlib
-import gc
 import json
 import logging
 import os
@@ -25,11 +23,12 @@ from . import (
     edition,
     endpoints,
     entropy,
-    files,
     grpc_import,
     guard,
     identity,
+    lifetime,
     loader,
+    multiprocess,
     names,
     preemption,
     processes,
@@ -119,7 +118,7 @@ def _prepare(setup: dict[str, Any]) -> None:
     entropy.start(int(setup["seed"]) + 1)
     preemption.start(int(setup["seed"]), setup["switches"], is_preemptive=setup["preemptive"])
     processes.start(setup["stacks"], _idle, signals.deliver)
-    for module in (threads, terminal, descriptors, relatives, signals, databases, shelves, guard):
+    for module in (threads, terminal, descriptors, relatives, signals, databases, shelves, guard, multiprocess):
         module.start()
     if edition.has("CONSOLE"):
         console.start()
@@ -137,22 +136,6 @@ def _prepare(setup: dict[str, Any]) -> None:
         syncs.start()
 
 
-def _run_main(setup: dict[str, Any]) -> int:
-    try:
-        loader.run_main(setup["script"], setup["module"], setup["arguments"])
-    except SystemExit as request:
-        reports.end_if_refused(request)
-        if request.code is None or isinstance(request.code, int):
-            return request.code or 0
-        with contextlib.suppress(OSError, ValueError):  # the program may have closed it
-            print(request.code, file=sys.stderr)
-        return 1
-    except BaseException as error:
-        reports.exception(error)
-        return 1
-    return 0
-
-
 def run(descriptor: int) -> NoReturn:
     channel.connect(descriptor)
     setup = json.loads(channel.decode(channel.ask("started", os.getpid())))
@@ -161,13 +144,4 @@ def run(descriptor: int) -> NoReturn:
     replace(logging, _startTime=time.time_ns() if sys.version_info >= (3, 13) else time.time())
     preemption.include(setup["libraries"])
     debugging.begin()
-    status = _run_main(setup)
-    with contextlib.suppress(SystemExit, KeyboardInterrupt):  # of a signal handler
-        threads.join_all()
-    atexit._run_exitfuncs()
-    gc.collect()  # asyncio reports the exception of a task when it is collected
-    files.flush_all()
-    with contextlib.suppress(AttributeError, ValueError):
-        sys.stdout.flush()
-    stuck.on_end(is_exit=True)
-    processes.end(status & 0xFF)
+    lifetime.end(lifetime.exit_status(loader.run_main, setup["script"], setup["module"], setup["arguments"]))

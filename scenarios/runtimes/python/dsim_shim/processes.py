@@ -10,7 +10,7 @@ import os
 import pickle
 import signal
 from _io import BufferedReader, BufferedWriter, FileIO
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from os import _exit, close, fork, getpid, pipe, waitpid
 from typing import NoReturn
 
@@ -141,13 +141,19 @@ def end(exit_code: int) -> NoReturn:
     channel.send_last("exit", exit_code if exit_code >= 0 else 128 - exit_code, *endpoints.with_unread_data())
 
 
-def _fork() -> int:
+def fork_process(*, kept: Collection[int] | None = None, prepare: Callable[[], None] | None = None) -> int:
+    """Works like `os.fork`. If `kept` is given, the child inherits no other sockets and pipes.
+
+    The child calls `prepare` before it takes its first signal.
+    """
     global _parent
     if sum(entry.exit_code is None for entry in table.values()) >= PROCESSES_MAX:
         channel.send_last("limit", channel.encode(f"has more than {PROCESSES_MAX} processes"))
     pid, seed = max(table) + 1, entropy.draw_seed()
     table[pid] = Entry(_pid, table[_pid].group, table[_pid].session)
-    endpoints.share_descriptors()
+    inherited = {number: each for number, each in endpoints.descriptors.items() if kept is None or number in kept}
+    for endpoint in inherited.values():
+        endpoint.references += 1
     channel.flush()
     (from_parent, to_child), (from_child, to_parent) = pipe(), pipe()
     if real_pid := fork():
@@ -164,7 +170,11 @@ def _fork() -> int:
     _become(pid)
     entropy.reseed(seed)
     endpoints.in_use.clear()
+    for number in endpoints.descriptors.keys() - inherited:
+        del endpoints.descriptors[number]
     threads.forget_others()
+    if prepare:
+        prepare()
     _parent.await_turn()
     scheduler.switches += 1
     originals.follow_copies()
@@ -186,4 +196,4 @@ def start(stacks: str, await_dsim: Callable[[int], None], on_signal: Callable[[i
     _become(entropy.first_pid)
     table[_pid] = Entry(INIT, _pid, INIT)
     replace(os, getpid=lambda: _pid, getppid=lambda: table[_pid].parent)
-    replace(os, fork=_fork, _exit=lambda status: end(status & 0xFF), abort=lambda: end(-signal.SIGABRT))
+    replace(os, fork=fork_process, _exit=lambda status: end(status & 0xFF), abort=lambda: end(-signal.SIGABRT))

@@ -52,7 +52,7 @@ def _prepare_library(directory: str) -> Any:
         confinement,
     ):  # fmt: skip
         module.install()
-    for name in (".buffers", ".commands", ".multiprocess"):
+    for name in (".buffers", ".commands"):
         importlib.import_module(name, __package__).install()
     node = importlib.import_module(".node", __package__)
     sys.path[:] = [entry for entry in sys.path if entry != directory]

@@ -19,7 +19,9 @@ _STOPPING = (signal.SIGSTOP, signal.SIGTSTP)
 _UNCATCHABLE = {signal.SIGKILL, signal.SIGSTOP}
 _HARMLESS = (signal.SIGCHLD, signal.SIGCONT, signal.SIGURG, signal.SIGWINCH)
 
-_handlers: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGPIPE: signal.SIG_IGN}
+_INITIAL_HANDLERS: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGPIPE: signal.SIG_IGN}
+
+_handlers = dict(_INITIAL_HANDLERS)
 _masks: dict[scheduler.Task, set[int]] = {}
 _pending: set[int] = set()
 """The signals that the main thread has blocked."""
@@ -154,6 +156,15 @@ def _setitimer(which: int, seconds: float, interval: float = 0.0) -> tuple[float
 def _interrupt_main(number: int = signal.SIGINT) -> None:
     if callable(_getsignal(number)):
         _raise(number)
+
+
+def reset() -> None:
+    """Leaves a new process what a new interpreter has: the signals that were ignored stay ignored."""
+    global _handlers, _alarm_at, _alarm_interval
+    _handlers = _INITIAL_HANDLERS | {number: each for number, each in _handlers.items() if each == signal.SIG_IGN}
+    _alarm_at, _alarm_interval = 0, 0.0
+    _pending.clear()
+    _set_wakeup_fd(-1)
 
 
 def start() -> None:

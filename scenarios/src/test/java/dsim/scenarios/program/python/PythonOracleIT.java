@@ -45,6 +45,7 @@ class PythonOracleIT {
                 "controls.py",
                 "multicast.py",
                 "processes.py",
+                "spawning.py",
                 "hooks.py",
                 "redirections.py",
                 "streams.py"

@@ -145,7 +145,7 @@ class PythonProcessIT {
         while True: threading.Timer(9, print).start(); time.sleep(0.001) | 1 | more than 2000 threads
         os.system('true')                                | 2 | a: a.py:2: os.system('true') is not supported
         while True: os.fork() or time.sleep(99)          | 1 | more than 100 processes
-        import multiprocessing as m; m.Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2
+        import multiprocessing as m; m.get_context('fork').Process(target=lambda: 1 / 0).start() | 1 | division by zero at a.py:2
         os.execv('/bin/true', ['true'])                  | 2 | a.py:2: os.execv is not supported
         socket.socket(socket.AF_UNIX)                    | 2 | a.py:2: socket(AF_UNIX, SOCK_STREAM) is not
         import _io; _io.FileIO('x', 'w')                 | 2 | writing x without open()
