@@ -1,4 +1,5 @@
 <project>
+  <!-- The versions are old on purpose: dsim must work in a project that has not upgraded. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId>
   <artifactId>existing</artifactId>

@@ -41,7 +41,7 @@ public record Bench(int rounds, double seconds, Optional<Path> other) {
      * without background threads, and memory that is allocated in advance, in large pages if available.
      */
     private static final ImmutableList<String> JVM = ImmutableList.of(
-            "-XX:+UseSerialGC", "-Xmn64m", "-Xms2g", "-Xmx8g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages");
+            "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-Xmn64m", "-Xms2g", "-Xmx8g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages");
 
     /** Checks the ranges. */
     public Bench {

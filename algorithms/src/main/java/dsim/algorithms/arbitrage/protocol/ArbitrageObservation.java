@@ -27,7 +27,7 @@ public sealed interface ArbitrageObservation extends Observation {
      */
     record QuotesReceived(int inForce, int stale, int outOfOrder, int malformed, int tooMany)
             implements ArbitrageObservation {
-        /** Each update is recorded with this string, and the generated method is slow in Java 17. */
+        /** Each update is recorded with this string, and the generated method is slower. */
         @Override
         public String toString() {
             return "QuotesReceived[inForce=" + inForce + ", stale=" + stale + ", outOfOrder=" + outOfOrder

@@ -370,7 +370,7 @@ public final class QuoteBoard {
         return true;
     }
 
-    /** The timestamps are compared first, because the generated {@code equals} of a record is slow in Java 17. */
+    /** The timestamps are compared first, because that is cheaper than comparing whole quotes. */
     private boolean isInEffect(int step, Quote quote) {
         Quote now = rates.cost(step) == Rates.IMPOSSIBLE ? null : rates.quote(step);
         return now != null && now.micros() == quote.micros() && Objects.equals(now, quote);

@@ -37,7 +37,7 @@ public sealed interface ExchangeMessage extends FeedMessage {
      * @param row how many rows of its script a simulated exchange has played; 0 for a real exchange
      */
     record Prices(ImmutableList<Ticker> tickers, int row) implements ExchangeMessage {
-        /** Each update is recorded with this string, and the generated method is slow in Java 17. */
+        /** Each update is recorded with this string, and the generated method is slower. */
         @Override
         public String toString() {
             return "Prices" + tickers;

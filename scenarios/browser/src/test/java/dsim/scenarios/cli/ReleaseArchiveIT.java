@@ -210,7 +210,7 @@ class ReleaseArchiveIT {
 
         // Maven would keep using the library of an earlier build with the same version.
         String out = sh("""
-            mvn -B -f dsim-repository/*/*/*/*.pom org.codehaus.mojo:build-helper-maven-plugin:3.6.2:remove-project-artifact
+            mvn -B -f dsim-repository/*/*/*/*.pom org.codehaus.mojo:build-helper-maven-plugin:3.9.1:remove-project-artifact
             mvn -B test
             """);
 
