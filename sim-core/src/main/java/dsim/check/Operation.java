@@ -17,14 +17,16 @@ public sealed interface Operation extends Observation {
      * Internal: may change in any release.
      */
     static String keyOf(Object begin) {
-        if (begin instanceof Read read) {
-            return read.key();
-        } else if (begin instanceof Write write) {
-            return write.key();
-        } else if (begin instanceof CompareAndSet cas) {
-            return cas.key();
+        if (!(begin instanceof Operation operation)) {
+            return "";
         }
-        return begin instanceof Remove remove ? remove.key() : "";
+        return switch (operation) {
+            case Read read -> read.key();
+            case Write write -> write.key();
+            case CompareAndSet cas -> cas.key();
+            case Remove remove -> remove.key();
+            case Done _, Failed _ -> "";
+        };
     }
 
     /** A read begins. */

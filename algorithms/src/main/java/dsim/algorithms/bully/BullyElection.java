@@ -136,33 +136,25 @@ public final class BullyElection implements Actor<BullyMessage, BullyElection.Ti
         if (!orders.admits(from, message) || !isAdmitted(from, message)) {
             return;
         }
-        if (message instanceof Election) {
-            onElection(from);
-        } else if (message instanceof Ok) {
-            onOk();
-        } else if (message instanceof Coordinator announcement) {
-            onCoordinator(announcement.leader());
-        } else if (message instanceof Probe) {
-            probes.onProbe(from);
-        } else if (message instanceof ProbeAnswer) {
-            probes.onAnswer(from);
-        } else if (message instanceof StartElection) {
-            onStartElection();
-        } else {
-            throw new AssertionError("unhandled: " + message);
+        switch (message) {
+            case Election _ -> onElection(from);
+            case Ok _ -> onOk();
+            case Coordinator(ProcessId leader) -> onCoordinator(leader);
+            case Probe _ -> probes.onProbe(from);
+            case ProbeAnswer _ -> probes.onAnswer(from);
+            case StartElection _ -> onStartElection();
         }
     }
 
     private boolean isAdmitted(Address from, BullyMessage message) {
-        if (message instanceof Coordinator announcement) {
-            return strangers.admitsMembers(from, ImmutableList.of(announcement.leader()));
-        } else if (message instanceof Ok || message instanceof ProbeAnswer) {
-            return strangers.admitsAnswer(from);
-        } else if (message instanceof Election && context.hasOtherProcesses() && isAmong(above, from)) {
+        return switch (message) {
+            case Coordinator(ProcessId leader) -> strangers.admitsMembers(from, ImmutableList.of(leader));
+            case Ok _, ProbeAnswer _ -> strangers.admitsAnswer(from);
             // The sender ranks the nodes differently. After an OK, each node would wait for the other to win.
-            return false;
-        }
-        return message instanceof StartElection || strangers.admitsSender(from);
+            case Election _ when context.hasOtherProcesses() && isAmong(above, from) -> false;
+            case Election _, Probe _ -> strangers.admitsSender(from);
+            case StartElection _ -> true;
+        };
     }
 
     private void announceIfLeader(Address to) {

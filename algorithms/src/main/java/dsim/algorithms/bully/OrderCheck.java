@@ -7,6 +7,8 @@ import dsim.algorithms.bully.BullyMessage.Coordinator;
 import dsim.algorithms.bully.BullyMessage.Election;
 import dsim.algorithms.bully.BullyMessage.Ok;
 import dsim.algorithms.bully.BullyMessage.Probe;
+import dsim.algorithms.bully.BullyMessage.ProbeAnswer;
+import dsim.algorithms.bully.BullyMessage.StartElection;
 import dsim.algorithms.election.protocol.Electorate;
 import dsim.algorithms.election.protocol.OppositeOrders;
 import dsim.algorithms.election.protocol.ProcessId;
@@ -55,15 +57,21 @@ final class OrderCheck {
         if (!context.adaptsToOtherProcesses() || electorate.at(from).isEmpty()) {
             return true;
         }
-        if (message instanceof Election) {
-            tolerated.put(from, TOLERATED_AFTER_ELECTION);
-            opposite.onEvidence(from, !isAbove(from));
-        } else if (message instanceof Ok) {
-            onOk(from);
-        } else if (message instanceof Coordinator announcement) {
-            return admitsAnnouncement(from, announcement.leader());
+        switch (message) {
+            case Election _ -> {
+                tolerated.put(from, TOLERATED_AFTER_ELECTION);
+                opposite.onEvidence(from, !isAbove(from));
+            }
+            case Ok _ -> onOk(from);
+            case Coordinator announcement -> {
+                return admitsAnnouncement(from, announcement.leader());
+            }
+            case Probe _ -> {
+                return true; // a corrected process may begin with a probe
+            }
+            case ProbeAnswer _, StartElection _ -> {} // they say nothing about the order
         }
-        return message instanceof Probe || !opposite.contains(from); // a corrected process may begin with a probe
+        return !opposite.contains(from);
     }
 
     private void onOk(Address from) {

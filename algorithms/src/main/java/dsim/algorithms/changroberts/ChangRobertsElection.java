@@ -79,14 +79,10 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
         if (!isAdmitted(from, message)) {
             return;
         }
-        if (message instanceof Election election) {
-            onElection(election.candidate());
-        } else if (message instanceof Coordinator announcement) {
-            onCoordinator(announcement.leader());
-        } else if (message instanceof StartElection) {
-            onStartElection();
-        } else {
-            throw new AssertionError("unhandled: " + message);
+        switch (message) {
+            case Election election -> onElection(election.candidate());
+            case Coordinator announcement -> onCoordinator(announcement.leader());
+            case StartElection _ -> onStartElection();
         }
     }
 

@@ -78,43 +78,43 @@ public final class PickleWriter {
     }
 
     private void save(Pickled value) {
-        if (value instanceof None) {
-            put(Opcode.NONE);
-        } else if (value instanceof Bool bool) {
-            put(bool.value() ? Opcode.NEWTRUE : Opcode.NEWFALSE);
-        } else if (value instanceof Int integer) {
-            integer(integer.value());
-        } else if (value instanceof Real real) {
-            put(Opcode.BINFLOAT);
-            body.putLong(Double.doubleToRawLongBits(real.value()));
-        } else {
-            saveObject(value);
+        switch (value) {
+            case None _ -> put(Opcode.NONE);
+            case Bool bool -> put(bool.value() ? Opcode.NEWTRUE : Opcode.NEWFALSE);
+            case Int integer -> integer(integer.value());
+            case Real real -> {
+                put(Opcode.BINFLOAT);
+                body.putLong(Double.doubleToRawLongBits(real.value()));
+            }
+            case Text text -> saveOnce(text, () -> text(text));
+            case Pickled.Bytes bytes -> saveOnce(bytes, () -> bytes(bytes));
+            case Tuple tuple -> saveOnce(tuple, () -> tuple(tuple));
+            case Sequence list ->
+                saveOnce(list, () -> {
+                    put(Opcode.EMPTY_LIST);
+                    memoize(list);
+                    list(list);
+                });
+            case Dict dict ->
+                saveOnce(dict, () -> {
+                    put(Opcode.EMPTY_DICT);
+                    memoize(dict);
+                    dict(dict);
+                });
+            case Pickled.Global _, Pickled.Instance _ -> throw new AssertionError("never written: " + value);
         }
         if (body.length() >= FRAME_TARGET) {
             endFrame();
         }
     }
 
-    private void saveObject(Pickled value) {
+    /// Writes an object that the memo does not contain yet, and otherwise refers to the memo.
+    private void saveOnce(Pickled value, Runnable write) {
         int index = indexOf(value);
         if (index >= 0) {
             putCount(Opcode.BINGET, Opcode.LONG_BINGET, index);
-        } else if (value instanceof Text text) {
-            text(text);
-        } else if (value instanceof Pickled.Bytes bytes) {
-            bytes(bytes);
-        } else if (value instanceof Tuple tuple) {
-            tuple(tuple);
-        } else if (value instanceof Sequence list) {
-            put(Opcode.EMPTY_LIST);
-            memoize(list);
-            list(list);
-        } else if (value instanceof Dict dict) {
-            put(Opcode.EMPTY_DICT);
-            memoize(dict);
-            dict(dict);
         } else {
-            throw new AssertionError("unhandled: " + value);
+            write.run();
         }
     }
 

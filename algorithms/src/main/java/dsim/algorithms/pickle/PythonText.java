@@ -92,33 +92,28 @@ public final class PythonText {
     }
 
     private static void write(Pickled value, StringBuilder out, int length) {
-        if (value instanceof None) {
-            out.append("None");
-        } else if (value instanceof Bool bool) {
-            out.append(bool.value() ? "True" : "False");
-        } else if (value instanceof Int integer) {
-            write(integer.value(), out);
-        } else if (value instanceof Real real) {
-            write(real.value(), out);
-        } else if (value instanceof Text text) {
-            write(text.value(), out);
-        } else if (value instanceof Pickled.Bytes bytes) {
-            out.append(repr(bytes.value().toByteArray()));
-        } else if (value instanceof Tuple tuple) {
-            writeAll(tuple.items(), out.append('('), length);
-            out.append(tuple.items().size() == 1 ? ",)" : ")");
-        } else if (value instanceof Sequence list) {
-            writeAll(list.items(), out.append('['), length);
-            out.append(']');
-        } else if (value instanceof Dict dict) {
-            writeEntries(dict.entries(), key -> repr(key) + ": ", out.append('{'), length);
-            out.append('}');
-        } else if (value instanceof Pickled.Global global) {
-            out.append(global.name());
-        } else if (value instanceof Pickled.Instance object) {
-            StandardClasses.repr(object).ifPresentOrElse(out::append, () -> writeAsDataClass(object, out, length));
-        } else {
-            throw new AssertionError("unhandled: " + value);
+        switch (value) {
+            case None _ -> out.append("None");
+            case Bool bool -> out.append(bool.value() ? "True" : "False");
+            case Int integer -> write(integer.value(), out);
+            case Real real -> write(real.value(), out);
+            case Text text -> write(text.value(), out);
+            case Pickled.Bytes bytes -> out.append(repr(bytes.value().toByteArray()));
+            case Tuple tuple -> {
+                writeAll(tuple.items(), out.append('('), length);
+                out.append(tuple.items().size() == 1 ? ",)" : ")");
+            }
+            case Sequence list -> {
+                writeAll(list.items(), out.append('['), length);
+                out.append(']');
+            }
+            case Dict dict -> {
+                writeEntries(dict.entries(), key -> repr(key) + ": ", out.append('{'), length);
+                out.append('}');
+            }
+            case Pickled.Global global -> out.append(global.name());
+            case Pickled.Instance object ->
+                StandardClasses.repr(object).ifPresentOrElse(out::append, () -> writeAsDataClass(object, out, length));
         }
     }
 

@@ -95,22 +95,14 @@ public final class RaftNode implements Actor<RaftInput, RaftNode.Timer> {
         if (message instanceof OfTerm other && other.term() > term) {
             follow(other.term());
         }
-        if (message instanceof RequestVote request) {
-            onRequestVote(from, request);
-        } else if (message instanceof Vote answer) {
-            onVote(from, answer);
-        } else if (message instanceof AppendEntries request) {
-            onAppendEntries(from, request);
-        } else if (message instanceof Appended answer) {
-            onAppended(from, answer);
-        } else if (message instanceof Append request) {
-            onAppend(request);
-        } else if (message instanceof RaftInput.Put put) {
-            onPut(put);
-        } else if (message instanceof RaftInput.Get get) {
-            onGet(get);
-        } else {
-            throw new AssertionError("unhandled: " + message);
+        switch (message) {
+            case RequestVote request -> onRequestVote(from, request);
+            case Vote answer -> onVote(from, answer);
+            case AppendEntries request -> onAppendEntries(from, request);
+            case Appended answer -> onAppended(from, answer);
+            case Append request -> onAppend(request);
+            case RaftInput.Put put -> onPut(put);
+            case RaftInput.Get get -> onGet(get);
         }
     }
 

@@ -4,6 +4,7 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithms.uppercase.UppercaseObservation.Answered;
 import dsim.algorithms.uppercase.UppercaseObservation.Asked;
+import dsim.algorithms.uppercase.UppercaseObservation.Cut;
 import dsim.algorithms.uppercase.UppercaseObservation.Failed;
 import dsim.check.ClientRequest;
 import dsim.check.RequestTracker;
@@ -18,19 +19,25 @@ final class TextRequests implements RequestTracker {
 
     @Override
     public void on(TraceEvent event, Requests requests) {
+        if (!(event.subject() instanceof UppercaseObservation observation)) {
+            return;
+        }
         ClientRequest request = latest.get(event.node());
-        if (event.subject() instanceof Asked asked) {
-            latest.put(
-                    event.node(),
-                    requests.begin(event, "a text for " + asked.server().name()));
-        } else if (request != null && event.subject() instanceof Answered) {
-            requests.complete(request);
-        } else if (request != null && event.subject() instanceof Failed failed) {
-            if (failed.reason().contains(DisconnectReason.REFUSED.description())) {
-                requests.refuse(request, failed.explanation());
-            } else {
-                requests.leaveUnanswered(request, failed.explanation());
+        switch (observation) {
+            case Asked asked ->
+                latest.put(
+                        event.node(),
+                        requests.begin(event, "a text for " + asked.server().name()));
+            case Answered _ when request != null -> requests.complete(request);
+            case Failed failed
+            when request != null -> {
+                if (failed.reason().contains(DisconnectReason.REFUSED.description())) {
+                    requests.refuse(request, failed.explanation());
+                } else {
+                    requests.leaveUnanswered(request, failed.explanation());
+                }
             }
+            case Answered _, Failed _, Cut _ -> {} // they end no request
         }
     }
 }

@@ -6,14 +6,20 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dsim.document.Answer;
+import dsim.document.ArrowDiagram;
+import dsim.document.BoxDiagram;
 import dsim.document.Chart;
+import dsim.document.Command;
 import dsim.document.Document;
 import dsim.document.Facts;
+import dsim.document.GraphDiagram;
 import dsim.document.Listing;
 import dsim.document.Numbers;
 import dsim.document.Paragraphs;
+import dsim.document.RingDiagram;
 import dsim.document.Section;
 import dsim.document.Series;
+import dsim.document.SpaceTime;
 import dsim.document.Status;
 import dsim.document.Table;
 import dsim.document.Timeline;
@@ -91,42 +97,45 @@ public final class JsonPrinter {
     }
 
     private static Object json(Section section) {
-        if (section instanceof Facts facts) {
-            return members(facts);
-        } else if (section instanceof Paragraphs paragraphs) {
-            return paragraphs.paragraphs();
-        } else if (section instanceof Listing listing) {
-            return listing.lines();
-        } else if (section instanceof Table table) {
-            return rows(table);
-        } else if (section instanceof Chart chart) {
-            return ImmutableMap.of(
-                    "x", chart.x().label(),
-                    "y", chart.y().label(),
-                    "series", chart.series().stream().map(JsonPrinter::series).toList(),
-                    "rules",
-                            chart.rules().stream()
-                                    .map(rule -> ImmutableMap.of(
-                                            rule.isVertical() ? "x" : "y", rule.at(), "label", rule.label()))
-                                    .toList());
-        } else if (section instanceof Timeline timeline) {
-            return ImmutableMap.of(
-                    "unit", timeline.axis().label(),
-                    "spans",
-                            timeline.spans().stream()
-                                    .map(span -> ImmutableMap.of(
-                                            "lane", span.lane(),
-                                            "from", span.from(),
-                                            "to", span.to(),
-                                            "kind", span.kind()))
-                                    .toList(),
-                    "marks",
-                            timeline.marks().stream()
-                                    .map(mark ->
-                                            ImmutableMap.of("lane", mark.lane(), "at", mark.at(), "kind", mark.kind()))
-                                    .toList());
-        }
-        throw new AssertionError("unhandled: " + section);
+        return switch (section) {
+            case Facts facts -> members(facts);
+            case Paragraphs paragraphs -> paragraphs.paragraphs();
+            case Listing listing -> listing.lines();
+            case Table table -> rows(table);
+            case Chart chart -> chart(chart);
+            case Timeline timeline -> timeline(timeline);
+            case Answer _, SpaceTime _, RingDiagram _, GraphDiagram _, BoxDiagram _, ArrowDiagram _ ->
+                throw new AssertionError("this kind of section has no key: " + section);
+        };
+    }
+
+    private static Map<String, Object> chart(Chart chart) {
+        return ImmutableMap.of(
+                "x", chart.x().label(),
+                "y", chart.y().label(),
+                "series", chart.series().stream().map(JsonPrinter::series).toList(),
+                "rules",
+                        chart.rules().stream()
+                                .map(rule -> ImmutableMap.of(
+                                        rule.isVertical() ? "x" : "y", rule.at(), "label", rule.label()))
+                                .toList());
+    }
+
+    private static Map<String, Object> timeline(Timeline timeline) {
+        return ImmutableMap.of(
+                "unit", timeline.axis().label(),
+                "spans",
+                        timeline.spans().stream()
+                                .map(span -> ImmutableMap.of(
+                                        "lane", span.lane(),
+                                        "from", span.from(),
+                                        "to", span.to(),
+                                        "kind", span.kind()))
+                                .toList(),
+                "marks",
+                        timeline.marks().stream()
+                                .map(mark -> ImmutableMap.of("lane", mark.lane(), "at", mark.at(), "kind", mark.kind()))
+                                .toList());
     }
 
     private static Map<String, Object> members(Facts facts) {
@@ -186,30 +195,30 @@ public final class JsonPrinter {
     }
 
     private static Object json(Value value) {
-        if (value instanceof Value.Text text) {
-            return text.text();
-        } else if (value instanceof Value.Link link) {
-            return link.text();
-        } else if (value instanceof Value.Whole whole) {
-            return whole.value();
-        } else if (value instanceof Value.Quantity number) {
-            return number(number.value());
-        } else if (value instanceof Value.Estimate estimate) {
-            return ImmutableMap.of(
-                    "mean", number(estimate.mean()), "low", number(estimate.low()), "high", number(estimate.high()));
-        } else if (value instanceof Value.Time time) {
-            return time.nanos();
-        } else if (value instanceof Value.Total total) {
-            Map<String, Object> parts = new LinkedHashMap<>();
-            total.value().ifPresent(whole -> parts.put("value", json(whole)));
-            parts.putAll(Maps.transformValues(total.parts(), JsonPrinter::json));
-            return parts;
-        } else if (value instanceof Value.Rows rows) {
-            return rows(rows.table());
-        } else if (value instanceof Value.Check check) {
-            return check.isPassed();
-        }
-        return value.toString();
+        return switch (value) {
+            case Value.Text text -> text.text();
+            case Value.Link link -> link.text();
+            case Value.Whole whole -> whole.value();
+            case Value.Quantity number -> number(number.value());
+            case Value.Estimate estimate ->
+                ImmutableMap.of(
+                        "mean",
+                        number(estimate.mean()),
+                        "low",
+                        number(estimate.low()),
+                        "high",
+                        number(estimate.high()));
+            case Value.Time time -> time.nanos();
+            case Value.Total total -> {
+                Map<String, Object> parts = new LinkedHashMap<>();
+                total.value().ifPresent(whole -> parts.put("value", json(whole)));
+                parts.putAll(Maps.transformValues(total.parts(), JsonPrinter::json));
+                yield parts;
+            }
+            case Value.Rows rows -> rows(rows.table());
+            case Value.Check check -> check.isPassed();
+            case Value.Fields _, Status _, Command _ -> value.toString();
+        };
     }
 
     /** A number, without a decimal point if it is an integer; null for NaN and infinity. */

@@ -29,30 +29,20 @@ final class ValueText {
 
     /** The readable form without unit. */
     static String shown(Value value) {
-        if (value instanceof Value.Text text) {
-            return PlainText.escaped(text.text());
-        } else if (value instanceof Value.Link link) {
-            return PlainText.escaped(link.text());
-        } else if (value instanceof Value.Whole whole) {
-            return whole.value().toString();
-        } else if (value instanceof Value.Quantity number) {
-            return Numbers.grouped(number.value(), number.decimals());
-        } else if (value instanceof Value.Estimate estimate) {
-            return estimate(estimate);
-        } else if (value instanceof Value.Time time) {
-            return Numbers.grouped(Numbers.inSeconds(time.nanos()), 3);
-        } else if (value instanceof Value.Total total) {
-            return total(total);
-        } else if (value instanceof Value.Rows rows) {
-            return Numbers.counted(rows.table().rows().size(), "row");
-        } else if (value instanceof Value.Check check) {
-            return check.isPassed() ? "passed" : "FAILED";
-        } else if (value instanceof Command command) {
-            return PlainText.escaped(command.toString());
-        } else if (value instanceof Status status) {
-            return status.name();
-        }
-        throw new AssertionError("unhandled: " + value);
+        return switch (value) {
+            case Value.Text text -> PlainText.escaped(text.text());
+            case Value.Link link -> PlainText.escaped(link.text());
+            case Value.Whole whole -> whole.value().toString();
+            case Value.Quantity number -> Numbers.grouped(number.value(), number.decimals());
+            case Value.Estimate estimate -> estimate(estimate);
+            case Value.Time time -> Numbers.grouped(Numbers.inSeconds(time.nanos()), 3);
+            case Value.Total total -> total(total);
+            case Value.Rows rows -> Numbers.counted(rows.table().rows().size(), "row");
+            case Value.Check check -> check.isPassed() ? "passed" : "FAILED";
+            case Command command -> PlainText.escaped(command.toString());
+            case Status status -> status.name();
+            case Value.Fields _ -> throw new AssertionError("never shown as text: " + value);
+        };
     }
 
     /**

@@ -104,19 +104,18 @@ final class DownLimit {
 
     /** How many of the algorithm's nodes a target may select. A role counts as one node. */
     private long mostHit(Target target) {
-        if (target instanceof Target.Nodes named) {
-            return named.addresses().stream().filter(nodes::contains).count();
-        } else if (target instanceof Target.Holders holders) {
-            return algorithm.roles().stream()
-                    .filter(role -> role.name().equals(holders.role()))
-                    .count();
-        } else if (target instanceof Target.Pick pick) {
-            return Math.min(pick.count(), mostHit(pick.of()));
-        } else if (target instanceof Target.Share share) {
-            return (long) Math.ceil(share.ratio() * (double) mostHit(share.of()));
-        }
-        return target instanceof Target.Union union
-                ? union.parts().stream().mapToLong(this::mostHit).sum()
-                : 1;
+        return switch (target) {
+            case Target.Nodes named ->
+                named.addresses().stream().filter(nodes::contains).count();
+            case Target.Holders holders ->
+                algorithm.roles().stream()
+                        .filter(role -> role.name().equals(holders.role()))
+                        .count();
+            case Target.Pick pick -> Math.min(pick.count(), mostHit(pick.of()));
+            case Target.Share share -> (long) Math.ceil(share.ratio() * (double) mostHit(share.of()));
+            case Target.Union union ->
+                union.parts().stream().mapToLong(this::mostHit).sum();
+            case Target.LastCrashed _, Target.Trigger _ -> 1;
+        };
     }
 }

@@ -14,17 +14,16 @@ public final class FlowText {
     private FlowText() {}
 
     public static String of(Tree tree) {
-        if (tree instanceof Tree.Leaf leaf) {
-            return scalar(leaf.text(), leaf.quoted());
-        } else if (tree instanceof Tree.Listing listing) {
-            return listing.items().stream().map(FlowText::of).collect(Collectors.joining(", ", "[", "]"));
-        } else if (tree instanceof Tree.Mapping mapping) {
-            return mapping.entries().entrySet().stream()
-                    .map(entry -> scalar(entry.getKey(), false) + ": "
-                            + of(entry.getValue().value()))
-                    .collect(Collectors.joining(", ", "{", "}"));
-        }
-        throw new AssertionError("unhandled: " + tree);
+        return switch (tree) {
+            case Tree.Leaf leaf -> scalar(leaf.text(), leaf.quoted());
+            case Tree.Listing listing ->
+                listing.items().stream().map(FlowText::of).collect(Collectors.joining(", ", "[", "]"));
+            case Tree.Mapping mapping ->
+                mapping.entries().entrySet().stream()
+                        .map(entry -> scalar(entry.getKey(), false) + ": "
+                                + of(entry.getValue().value()))
+                        .collect(Collectors.joining(", ", "{", "}"));
+        };
     }
 
     /**

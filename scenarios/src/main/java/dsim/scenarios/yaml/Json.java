@@ -38,14 +38,11 @@ public final class Json {
 
     /** Converts a tree to JSON values by the core schema of YAML 1.2. */
     public static Object of(Tree tree) {
-        if (tree instanceof Tree.Leaf leaf) {
-            return leaf.quoted() ? leaf.text() : plain(leaf.text());
-        } else if (tree instanceof Tree.Listing listing) {
-            return listing.items().stream().map(Json::of).toList();
-        } else if (tree instanceof Tree.Mapping mapping) {
-            return Maps.transformValues(mapping.entries(), entry -> of(entry.value()));
-        }
-        throw new AssertionError("unhandled: " + tree);
+        return switch (tree) {
+            case Tree.Leaf leaf -> leaf.quoted() ? leaf.text() : plain(leaf.text());
+            case Tree.Listing listing -> listing.items().stream().map(Json::of).toList();
+            case Tree.Mapping mapping -> Maps.transformValues(mapping.entries(), entry -> of(entry.value()));
+        };
     }
 
     private static Object plain(String text) {

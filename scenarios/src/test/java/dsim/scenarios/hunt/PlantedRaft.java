@@ -152,14 +152,11 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
             enterTerm(message.term());
         }
         int sender = nodes.indexOf(from);
-        if (message instanceof Ask ask) {
-            context.send(from, onAsk(sender, ask));
-        } else if (message instanceof Vote vote) {
-            onVote(sender, vote);
-        } else if (message instanceof Append append) {
-            context.send(from, onAppend(append));
-        } else if (message instanceof Reply reply) {
-            onReply(sender, reply);
+        switch (message) {
+            case Ask ask -> context.send(from, onAsk(sender, ask));
+            case Vote vote -> onVote(sender, vote);
+            case Append append -> context.send(from, onAppend(append));
+            case Reply reply -> onReply(sender, reply);
         }
     }
 

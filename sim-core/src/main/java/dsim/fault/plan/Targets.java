@@ -78,26 +78,25 @@ public final class Targets {
      * @param trigger the node that has made the condition of the fault true
      */
     public List<Address> nodes(Target target, FaultSchedule.Entry fault, Optional<Address> trigger) {
-        if (target instanceof Target.Nodes some) {
-            return some.addresses();
-        } else if (target instanceof Target.Holders role) {
-            return holders.apply(role.role());
-        } else if (target instanceof Target.Trigger) {
-            return trigger.stream().toList();
-        } else if (target instanceof Target.Union union) {
-            return union.parts().stream()
-                    .flatMap(part -> nodes(part, fault, trigger).stream())
-                    .distinct()
-                    .toList();
-        } else if (target instanceof Target.Pick pick) {
-            return shuffled(nodes(pick.of(), fault, trigger), fault).stream()
-                    .limit(pick.count())
-                    .toList();
-        } else if (target instanceof Target.Share share) {
-            List<Address> shuffled = shuffled(nodes(share.of(), fault, trigger), fault);
-            return shuffled.subList(0, (int) Math.round(share.ratio() * shuffled.size()));
-        }
-        return lastCrashed;
+        return switch (target) {
+            case Target.Nodes some -> some.addresses();
+            case Target.Holders role -> holders.apply(role.role());
+            case Target.Trigger _ -> trigger.stream().toList();
+            case Target.Union union ->
+                union.parts().stream()
+                        .flatMap(part -> nodes(part, fault, trigger).stream())
+                        .distinct()
+                        .toList();
+            case Target.Pick pick ->
+                shuffled(nodes(pick.of(), fault, trigger), fault).stream()
+                        .limit(pick.count())
+                        .toList();
+            case Target.Share share -> {
+                List<Address> shuffled = shuffled(nodes(share.of(), fault, trigger), fault);
+                yield shuffled.subList(0, (int) Math.round(share.ratio() * shuffled.size()));
+            }
+            case Target.LastCrashed _ -> lastCrashed;
+        };
     }
 
     /**

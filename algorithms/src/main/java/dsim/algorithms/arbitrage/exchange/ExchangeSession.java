@@ -15,6 +15,7 @@ import dsim.algorithms.pricefeed.market.Pair;
 import dsim.algorithms.pricefeed.market.Ticker;
 import dsim.algorithms.pricefeed.protocol.ExchangeMessage;
 import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Follow;
+import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Heartbeat;
 import dsim.algorithms.pricefeed.protocol.ExchangeMessage.ListPairs;
 import dsim.algorithms.pricefeed.protocol.ExchangeMessage.PairList;
 import dsim.algorithms.pricefeed.protocol.ExchangeMessage.Ping;
@@ -142,18 +143,17 @@ public final class ExchangeSession<T> {
 
     public void onMessage(ExchangeMessage message) {
         open.ifPresent(line -> line.heardAt = context.uptime());
-        if (message instanceof Suspended suspended) {
-            interrupt(new Outage.Maintenance(suspended.state()));
-        } else if (message instanceof Rejected rejected && rejected.pair().isEmpty()) {
-            interrupt(new Outage.Rejection(rejected.error()));
-        } else if (message instanceof Prices prices) {
-            open.ifPresent(line -> listener.onPrices(prices.tickers().stream()
-                    .filter(each -> line.trading.contains(each.pair()))
-                    .toList()));
-        } else if (message instanceof PairList list) {
-            open.ifPresent(line -> onList(line, list));
-        } else if (message instanceof Pong) {
-            open.ifPresent(this::onPong);
+        switch (message) {
+            case Suspended suspended -> interrupt(new Outage.Maintenance(suspended.state()));
+            case Rejected rejected when rejected.pair().isEmpty() -> interrupt(new Outage.Rejection(rejected.error()));
+            case Rejected _, Heartbeat _ -> {} // they only show that the line is alive
+            case Prices prices ->
+                open.ifPresent(line -> listener.onPrices(prices.tickers().stream()
+                        .filter(each -> line.trading.contains(each.pair()))
+                        .toList()));
+            case PairList list -> open.ifPresent(line -> onList(line, list));
+            case Pong _ -> open.ifPresent(this::onPong);
+            case ListPairs _, Follow _, Ping _ -> {} // only the exchange handles these
         }
     }
 

@@ -225,14 +225,15 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         boolean isAnswer = message instanceof Envelope envelope && envelope.call() < 0;
         if (isAway) {
             return;
-        } else if (discovery.isRunning() && !isAnswer) {
+        }
+        if (discovery.isRunning() && !isAnswer) {
             discovery.postpone(() -> onMessage(from, message));
-        } else if (message instanceof Envelope envelope) {
-            onEnvelope(from, envelope);
-        } else if (message instanceof Request request) {
-            perform(request.action(), answer -> {});
-        } else if (message instanceof Leave) {
-            leave();
+            return;
+        }
+        switch (message) {
+            case Envelope envelope -> onEnvelope(from, envelope);
+            case Request request -> perform(request.action(), answer -> {});
+            case Leave _ -> leave();
         }
     }
 
@@ -307,26 +308,35 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     @Override
     public void onTimer(Timer timer) {
-        if (timer instanceof Timer.Silence silence) {
-            calls.onSilence(silence.call());
-        } else if (timer instanceof Timer.Stabilise stabilise) {
-            ChordMember member = members.get(stabilise.member());
-            if (member.isMember()) {
-                member.repair();
-            }
-            pause(stabilise.member());
-        } else if (timer instanceof Timer.JoinAgain) {
-            joinAgain();
-        } else if (timer instanceof Timer.RandomLookup) {
-            search(space.hash(Long.toString(context.random("keys").nextLong())), found -> {});
-            config.lookupEvery().ifPresent(mean -> context.setTimer(timer, exponential("lookups", mean)));
-        } else if (timer instanceof Timer.Fail) {
-            fail();
-        } else if (timer instanceof Timer.Return) {
-            sessions++;
-            members = members(peers(space, config, context.self(), nameOfSession()));
-            onStart();
+        switch (timer) {
+            case Timer.Silence(long call) -> calls.onSilence(call);
+            case Timer.Stabilise(int member) -> stabilise(member);
+            case Timer.JoinAgain _ -> joinAgain();
+            case Timer.RandomLookup _ -> lookUpRandomKey();
+            case Timer.Fail _ -> fail();
+            case Timer.Return _ -> onReturn();
+            case Timer.AskAgain _ -> {} // only clients set it
         }
+    }
+
+    private void stabilise(int index) {
+        ChordMember member = members.get(index);
+        if (member.isMember()) {
+            member.repair();
+        }
+        pause(index);
+    }
+
+    private void lookUpRandomKey() {
+        search(space.hash(Long.toString(context.random("keys").nextLong())), found -> {});
+        config.lookupEvery()
+                .ifPresent(mean -> context.setTimer(new Timer.RandomLookup(), exponential("lookups", mean)));
+    }
+
+    private void onReturn() {
+        sessions++;
+        members = members(peers(space, config, context.self(), nameOfSession()));
+        onStart();
     }
 
     private void joinAgain() {

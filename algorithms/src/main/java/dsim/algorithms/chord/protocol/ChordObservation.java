@@ -76,17 +76,14 @@ public sealed interface ChordObservation extends Observation {
     record Answered(String request, String key, int keys, Performed answer) implements ChordObservation {
 
         public static Answered of(Action action, Performed answer) {
-            if (action instanceof Action.Put put) {
-                return new Answered(
-                        "put", put.entries().get(0).key(), put.entries().size(), answer);
-            } else if (action instanceof Action.Get get) {
-                return new Answered("get", get.key(), 1, answer);
-            } else if (action instanceof Action.Remove remove) {
-                return new Answered("remove", remove.key(), 1, answer);
-            } else if (action instanceof Action.Lookup lookup) {
-                return new Answered("lookup", lookup.key(), 1, answer);
-            }
-            throw new AssertionError("unhandled: " + action);
+            return switch (action) {
+                case Action.Put put ->
+                    new Answered(
+                            "put", put.entries().get(0).key(), put.entries().size(), answer);
+                case Action.Get get -> new Answered("get", get.key(), 1, answer);
+                case Action.Remove remove -> new Answered("remove", remove.key(), 1, answer);
+                case Action.Lookup lookup -> new Answered("lookup", lookup.key(), 1, answer);
+            };
         }
     }
 

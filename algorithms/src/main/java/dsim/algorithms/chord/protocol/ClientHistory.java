@@ -33,16 +33,15 @@ final class ClientHistory {
     }
 
     private ImmutableList<Operation> operations(Action action) {
-        if (action instanceof Action.Put put) {
-            return put.entries().stream()
-                    .map(entry -> new Operation.Write(
-                            ++operations, entry.key(), entry.value().toString()))
-                    .collect(ImmutableList.toImmutableList());
-        } else if (action instanceof Action.Get get) {
-            return ImmutableList.of(new Operation.Read(++operations, get.key()));
-        } else if (action instanceof Action.Remove remove) {
-            return ImmutableList.of(new Operation.Remove(++operations, remove.key()));
-        }
-        return ImmutableList.of();
+        return switch (action) {
+            case Action.Put put ->
+                put.entries().stream()
+                        .map(entry -> new Operation.Write(
+                                ++operations, entry.key(), entry.value().toString()))
+                        .collect(ImmutableList.toImmutableList());
+            case Action.Get get -> ImmutableList.of(new Operation.Read(++operations, get.key()));
+            case Action.Remove remove -> ImmutableList.of(new Operation.Remove(++operations, remove.key()));
+            case Action.Lookup _ -> ImmutableList.of();
+        };
     }
 }

@@ -56,32 +56,30 @@ final class ClientRequests {
 
     /** Carries out a request, and calls back with the answer. */
     void perform(Action action, Consumer<Performed> onAnswer) {
-        if (action instanceof Action.Put put) {
-            store(
-                    put.entries().stream()
-                            .map(entry -> new Entry(
-                                    space.cut(givenId.apply(entry.key()).orElse(entry.id())),
-                                    entry.key(),
-                                    entry.value()))
-                            .sorted(Comparator.comparing(Entry::id))
-                            .collect(ImmutableList.toImmutableList()),
-                    onAnswer);
-        } else if (action instanceof Action.Get get) {
-            BigInteger id = idOf(get.key());
-            lookup.search(id, found -> fetch(found, get.key(), 0, onAnswer));
-        } else if (action instanceof Action.Remove remove) {
-            BigInteger id = idOf(remove.key());
-            lookup.search(
-                    id,
-                    found -> ask(
-                            found,
-                            separatesKeys ? new Body.DeleteKey(id, remove.key()) : new Body.Delete(id),
-                            onAnswer));
-        } else if (action instanceof Action.Lookup wanted) {
-            lookup.search(
-                    idOf(wanted.key()),
-                    found -> onAnswer.accept(answer(found, !found.owners().isEmpty(), Optional.empty())));
+        switch (action) {
+            case Action.Put put ->
+                store(
+                        put.entries().stream()
+                                .map(entry -> new Entry(
+                                        space.cut(givenId.apply(entry.key()).orElse(entry.id())),
+                                        entry.key(),
+                                        entry.value()))
+                                .sorted(Comparator.comparing(Entry::id))
+                                .collect(ImmutableList.toImmutableList()),
+                        onAnswer);
+            case Action.Get(String key) -> lookup.search(idOf(key), found -> fetch(found, key, 0, onAnswer));
+            case Action.Remove(String key) -> remove(key, onAnswer);
+            case Action.Lookup wanted ->
+                lookup.search(
+                        idOf(wanted.key()),
+                        found -> onAnswer.accept(answer(found, !found.owners().isEmpty(), Optional.empty())));
         }
+    }
+
+    private void remove(String key, Consumer<Performed> onAnswer) {
+        BigInteger id = idOf(key);
+        lookup.search(
+                id, found -> ask(found, separatesKeys ? new Body.DeleteKey(id, key) : new Body.Delete(id), onAnswer));
     }
 
     private BigInteger idOf(String key) {

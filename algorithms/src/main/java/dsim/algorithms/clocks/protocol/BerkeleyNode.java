@@ -169,20 +169,13 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
 
     @Override
     public void onMessage(Address from, BerkeleyMessage message) {
-        if (message instanceof Poll poll) {
-            onPoll(from, poll);
-        } else if (message instanceof Report report) {
-            onReport(from, report);
-        } else if (message instanceof Correct correction) {
-            onCorrect(from, correction);
-        } else if (message instanceof Candidacy) {
-            onCandidacy(from);
-        } else if (message instanceof Refusal) {
-            if (isCandidate) {
-                awaitMaster();
-            }
-        } else {
-            throw new AssertionError("unhandled: " + message);
+        switch (message) {
+            case Poll poll -> onPoll(from, poll);
+            case Report report -> onReport(from, report);
+            case Correct correction -> onCorrect(from, correction);
+            case Candidacy _ -> onCandidacy(from);
+            case Refusal _ when isCandidate -> awaitMaster();
+            case Refusal _ -> {} // the candidacy has already ended
         }
     }
 

@@ -11,9 +11,12 @@ import dsim.algorithm.Param;
 import dsim.algorithm.SetByDsim;
 import dsim.algorithms.clocks.wire.CourseFormat;
 import dsim.algorithms.clocks.wire.CourseMessage;
+import dsim.algorithms.clocks.wire.CourseMessage.AddSeconds;
+import dsim.algorithms.clocks.wire.CourseMessage.AskOffset;
 import dsim.algorithms.clocks.wire.CourseMessage.ClockReport;
 import dsim.algorithms.clocks.wire.CourseMessage.Connected;
 import dsim.algorithms.clocks.wire.CourseMessage.OffsetReport;
+import dsim.algorithms.clocks.wire.CourseMessage.SetTo;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -90,13 +93,19 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
 
     @Override
     public void onMessage(Address from, CourseMessage message) {
-        if (message instanceof Connected) {
-            slave(from);
-        } else if (message instanceof ClockReport report && slave(from).acceptReport(report.clock())) {
-            reported.add(slave(from));
-        } else if (message instanceof OffsetReport answer
-                && slave(from).acceptAnswer(Duration.ofSeconds(answer.seconds()))) {
-            reported.add(slave(from));
+        switch (message) {
+            case Connected _ -> slave(from);
+            case ClockReport report -> {
+                if (slave(from).acceptReport(report.clock())) {
+                    reported.add(slave(from));
+                }
+            }
+            case OffsetReport answer -> {
+                if (slave(from).acceptAnswer(Duration.ofSeconds(answer.seconds()))) {
+                    reported.add(slave(from));
+                }
+            }
+            case AskOffset _, AddSeconds _, SetTo _ -> {} // only slaves handle these
         }
     }
 

@@ -105,15 +105,17 @@ public final class CourseSlave implements Actor<CourseMessage, CourseSlave.Timer
     @Override
     public void onMessage(Address master, CourseMessage message) {
         Instant now = context.now();
-        if (message instanceof SetTo time) {
-            correct(master, Duration.between(now, time.time()));
-        } else if (message instanceof AddSeconds correction) {
-            correct(master, Duration.ofSeconds(correction.seconds()));
-        } else if (message instanceof AskOffset ask) {
-            context.send(
-                    master,
-                    new OffsetReport(Duration.between(ask.masterClock(), now).toSeconds()));
-            swings.onReport();
+        switch (message) {
+            case SetTo time -> correct(master, Duration.between(now, time.time()));
+            case AddSeconds correction -> correct(master, Duration.ofSeconds(correction.seconds()));
+            case AskOffset ask -> {
+                context.send(
+                        master,
+                        new OffsetReport(
+                                Duration.between(ask.masterClock(), now).toSeconds()));
+                swings.onReport();
+            }
+            case Connected _, OffsetReport _, ClockReport _ -> {} // only the master handles these
         }
     }
 

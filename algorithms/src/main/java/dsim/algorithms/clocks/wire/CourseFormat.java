@@ -57,18 +57,14 @@ public record CourseFormat(
         }
 
         private String text(CourseMessage message) {
-            if (message instanceof AskOffset ask) {
-                return "0" + PythonTime.text(ask.masterClock(), zone.id());
-            } else if (message instanceof AddSeconds correction) {
-                return "1" + correction.seconds();
-            } else if (message instanceof OffsetReport report) {
-                return Long.toString(report.seconds());
-            } else if (message instanceof ClockReport report) {
-                return PythonTime.text(report.clock(), zone.id());
-            } else if (message instanceof SetTo time) {
-                return PythonTime.text(time.time(), zone.id());
-            }
-            return "";
+            return switch (message) {
+                case AskOffset ask -> "0" + PythonTime.text(ask.masterClock(), zone.id());
+                case AddSeconds correction -> "1" + correction.seconds();
+                case OffsetReport report -> Long.toString(report.seconds());
+                case ClockReport report -> PythonTime.text(report.clock(), zone.id());
+                case SetTo time -> PythonTime.text(time.time(), zone.id());
+                case Connected _ -> "";
+            };
         }
 
         @Override

@@ -118,23 +118,25 @@ public record Ntp() implements Transport<CristianMessage> {
         @Override
         public void encode(CristianMessage message, ByteSink out) {
             ByteBuffer packet = ByteBuffer.allocate(SIZE);
-            if (message instanceof TimeRequest request) {
-                packet.put(new Flags(0, VERSION, MODE_CLIENT).bits()).putLong(SENT_AT, request.attempt());
-            } else if (message instanceof TimeReply reply) {
-                long now = timestamp(reply.clock());
-                packet.put(new Flags(0, version, MODE_SERVER).bits())
-                        .put(STRATUM_AT, STRATUM_LOCAL)
-                        .put(POLL_AT, poll)
-                        .put(PRECISION_AT, PRECISION)
-                        .putInt(REFERENCE_ID_AT, referenceId("LOCL"))
-                        .putLong(REFERENCE_TIME_AT, now)
-                        .putLong(ORIGIN_AT, reply.attempt())
-                        .putLong(RECEIVED_AT, now)
-                        .putLong(SENT_AT, now);
-            } else if (message instanceof NoTime none) {
-                packet.put(new Flags(LEAP_UNSYNCHRONIZED, version, MODE_SERVER).bits())
-                        .putInt(REFERENCE_ID_AT, referenceId(none.reason().name()))
-                        .putLong(ORIGIN_AT, none.attempt());
+            switch (message) {
+                case TimeRequest request ->
+                    packet.put(new Flags(0, VERSION, MODE_CLIENT).bits()).putLong(SENT_AT, request.attempt());
+                case TimeReply reply -> {
+                    long now = timestamp(reply.clock());
+                    packet.put(new Flags(0, version, MODE_SERVER).bits())
+                            .put(STRATUM_AT, STRATUM_LOCAL)
+                            .put(POLL_AT, poll)
+                            .put(PRECISION_AT, PRECISION)
+                            .putInt(REFERENCE_ID_AT, referenceId("LOCL"))
+                            .putLong(REFERENCE_TIME_AT, now)
+                            .putLong(ORIGIN_AT, reply.attempt())
+                            .putLong(RECEIVED_AT, now)
+                            .putLong(SENT_AT, now);
+                }
+                case NoTime none ->
+                    packet.put(new Flags(LEAP_UNSYNCHRONIZED, version, MODE_SERVER).bits())
+                            .putInt(REFERENCE_ID_AT, referenceId(none.reason().name()))
+                            .putLong(ORIGIN_AT, none.attempt());
             }
             out.putBytes(packet.array());
         }

@@ -9,6 +9,8 @@ import dsim.actor.Address;
 import dsim.actor.DisconnectReason;
 import dsim.algorithm.Aggregate;
 import dsim.algorithm.SharedAggregates;
+import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
@@ -174,23 +176,26 @@ public final class ElectionHistory implements TraceSink {
     }
 
     private void onObservation(TraceEvent event) {
-        if (event.subject() instanceof Joined joined) {
-            onJoined(event, joined);
-        } else if (event.subject() instanceof Withdrew) {
-            onFault(event);
-        } else if (event.subject() instanceof LeaderLost lost) {
-            begin(event, "misses leader " + leadership.nameOf(lost.leader()));
-        } else if (event.subject() instanceof ElectionStarted) {
-            ObservedElection election = begin(event, "starts an election");
-            election.holders.add(event.node());
-            election.lastStartNanos = event.timeNanos();
-            if (!isReaction) {
-                election.starters.add(event.node());
-            }
-        } else if (event.subject() instanceof ElectionRestarted) {
-            last().ifPresent(election -> election.isDisturbed = true);
-        } else if (event.subject() instanceof BecameLeader) {
-            last().ifPresent(election -> election.winners.add(event.node()));
+        if (!(event.subject() instanceof ElectionObservation observation)) {
+            return;
+        }
+        switch (observation) {
+            case Joined joined -> onJoined(event, joined);
+            case Withdrew _ -> onFault(event);
+            case LeaderLost lost -> begin(event, "misses leader " + leadership.nameOf(lost.leader()));
+            case ElectionStarted _ -> onElectionStarted(event);
+            case ElectionRestarted _ -> last().ifPresent(election -> election.isDisturbed = true);
+            case BecameLeader _ -> last().ifPresent(election -> election.winners.add(event.node()));
+            case AcceptedLeader _ -> {} // the leadership keeps track of followers
+        }
+    }
+
+    private void onElectionStarted(TraceEvent event) {
+        ObservedElection election = begin(event, "starts an election");
+        election.holders.add(event.node());
+        election.lastStartNanos = event.timeNanos();
+        if (!isReaction) {
+            election.starters.add(event.node());
         }
     }
 

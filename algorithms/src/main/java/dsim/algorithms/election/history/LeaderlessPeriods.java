@@ -3,10 +3,12 @@ package dsim.algorithms.election.history;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.algorithm.Aggregate;
+import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
+import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.protocol.ElectionObservation.Withdrew;
 import dsim.check.Measurement;
@@ -72,17 +74,22 @@ public final class LeaderlessPeriods implements StateSink {
     }
 
     private void onObservation(TraceEvent event) {
-        started += event.subject() instanceof ElectionStarted ? 1 : 0;
-        restarted += event.subject() instanceof ElectionRestarted ? 1 : 0;
-        if (event.subject() instanceof LeaderLost || event.subject() instanceof ElectionStarted) {
-            onStart(event.timeNanos());
-            waiting.add(event.node());
-            lastStepNanos = event.timeNanos();
-        } else if (event.subject() instanceof BecameLeader
-                || event.subject() instanceof AcceptedLeader
-                || event.subject() instanceof Withdrew) {
-            waiting.remove(event.node());
-            lastStepNanos = event.timeNanos();
+        if (!(event.subject() instanceof ElectionObservation observation)) {
+            return;
+        }
+        started += observation instanceof ElectionStarted ? 1 : 0;
+        switch (observation) {
+            case LeaderLost _, ElectionStarted _ -> {
+                onStart(event.timeNanos());
+                waiting.add(event.node());
+                lastStepNanos = event.timeNanos();
+            }
+            case BecameLeader _, AcceptedLeader _, Withdrew _ -> {
+                waiting.remove(event.node());
+                lastStepNanos = event.timeNanos();
+            }
+            case ElectionRestarted _ -> restarted++;
+            case Joined _ -> {} // a new node waits only once it misses a leader
         }
     }
 

@@ -8,7 +8,10 @@ import dsim.algorithm.Aggregate;
 import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
+import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.protocol.ElectionObservation.Joined;
+import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.protocol.ElectionObservation.Withdrew;
 import dsim.algorithms.election.protocol.ProcessId;
 import dsim.check.RoleTracker;
@@ -76,18 +79,16 @@ public final class Leadership implements RoleTracker, StateSink {
         };
     }
 
-    private static MemberStatus after(Object observation, MemberStatus status) {
-        if (observation instanceof Withdrew) {
-            return status.down();
-        } else if (observation instanceof BecameLeader became) {
-            return status.accepting(Optional.of(became.self()));
-        } else if (observation instanceof AcceptedLeader accepted) {
-            return status.accepting(Optional.of(accepted.leader()));
-        } else if (observation instanceof ElectionObservation) {
-            return status.accepting(Optional.empty());
-        } else {
+    private static MemberStatus after(Object subject, MemberStatus status) {
+        if (!(subject instanceof ElectionObservation observation)) {
             return status;
         }
+        return switch (observation) {
+            case Withdrew _ -> status.down();
+            case BecameLeader became -> status.accepting(Optional.of(became.self()));
+            case AcceptedLeader accepted -> status.accepting(Optional.of(accepted.leader()));
+            case Joined _, LeaderLost _, ElectionStarted _, ElectionRestarted _ -> status.accepting(Optional.empty());
+        };
     }
 
     /** The current leaders, in the order in which they became one. */

@@ -4,8 +4,11 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
 import dsim.algorithms.election.history.Occasion.Kind;
+import dsim.algorithms.election.protocol.ElectionObservation;
 import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
+import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
+import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
 import dsim.algorithms.election.protocol.ElectionObservation.Joined;
 import dsim.algorithms.election.protocol.ElectionObservation.LeaderLost;
 import dsim.algorithms.election.protocol.ElectionObservation.Withdrew;
@@ -106,21 +109,26 @@ final class Occasions implements TraceSink {
         return Objects.equals(leader, nodes.get(leaders.get(node)));
     }
 
-    private void onObservation(Address node, Object observation) {
-        if (observation instanceof Joined joined) {
-            nodes.put(joined.self(), node);
-            if (members.add(node)) {
-                unsettled.put(node, occasion(leaders.isEmpty() ? Kind.START : Kind.JOIN, node));
-            } else {
-                lastReturn = Optional.of(occasion(Kind.RESTART, node));
-                unsettled.put(node, lastReturn.get());
-            }
-        } else if (observation instanceof Withdrew) {
-            unsettled.put(node, occasion(Kind.WITHDRAWAL, node));
-        } else if (observation instanceof BecameLeader became) {
-            settle(node, became.self());
-        } else if (observation instanceof AcceptedLeader accepted) {
-            settle(node, accepted.leader());
+    private void onObservation(Address node, Object subject) {
+        if (!(subject instanceof ElectionObservation observation)) {
+            return;
+        }
+        switch (observation) {
+            case Joined joined -> onJoined(node, joined);
+            case Withdrew _ -> unsettled.put(node, occasion(Kind.WITHDRAWAL, node));
+            case BecameLeader became -> settle(node, became.self());
+            case AcceptedLeader accepted -> settle(node, accepted.leader());
+            case LeaderLost _, ElectionStarted _, ElectionRestarted _ -> {} // reactions to an occasion
+        }
+    }
+
+    private void onJoined(Address node, Joined joined) {
+        nodes.put(joined.self(), node);
+        if (members.add(node)) {
+            unsettled.put(node, occasion(leaders.isEmpty() ? Kind.START : Kind.JOIN, node));
+        } else {
+            lastReturn = Optional.of(occasion(Kind.RESTART, node));
+            unsettled.put(node, lastReturn.get());
         }
     }
 

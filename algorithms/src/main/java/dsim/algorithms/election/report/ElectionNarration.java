@@ -5,6 +5,7 @@ import dsim.actor.Address;
 import dsim.algorithm.advice.NamingNarrator;
 import dsim.algorithms.election.history.ElectionCost;
 import dsim.algorithms.election.protocol.ElectionObservation;
+import dsim.algorithms.election.protocol.ElectionObservation.AcceptedLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.BecameLeader;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionRestarted;
 import dsim.algorithms.election.protocol.ElectionObservation.ElectionStarted;
@@ -134,21 +135,23 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
     }
 
     private Optional<String> sentence(String process, Address node, ElectionObservation observation) {
-        if (observation instanceof Joined joined) {
-            boolean isBack = ids.put(node, joined.self()) != null;
-            return isBack ? Optional.of(process + " is back") : Optional.empty();
-        } else if (observation instanceof LeaderLost lost) {
-            return Optional.of(process + " notices that coordinator " + name(lost.leader()) + " does not answer");
-        } else if (observation instanceof ElectionStarted) {
-            someoneElected = true;
-            return Optional.of(process + " starts an election");
-        } else if (observation instanceof ElectionRestarted) {
-            return Optional.of(process + " has heard of no coordinator in time and restarts the election");
-        } else if (observation instanceof BecameLeader) {
-            return Optional.of(process + (someoneElected ? " is the new coordinator" : " is the coordinator"));
-        } else if (observation instanceof Withdrew) {
-            return Optional.of(process + " leaves the group for a while");
-        }
-        return Optional.empty();
+        return switch (observation) {
+            case Joined joined -> {
+                boolean isBack = ids.put(node, joined.self()) != null;
+                yield isBack ? Optional.of(process + " is back") : Optional.empty();
+            }
+            case LeaderLost lost ->
+                Optional.of(process + " notices that coordinator " + name(lost.leader()) + " does not answer");
+            case ElectionStarted _ -> {
+                someoneElected = true;
+                yield Optional.of(process + " starts an election");
+            }
+            case ElectionRestarted _ ->
+                Optional.of(process + " has heard of no coordinator in time and restarts the election");
+            case BecameLeader _ ->
+                Optional.of(process + (someoneElected ? " is the new coordinator" : " is the coordinator"));
+            case Withdrew _ -> Optional.of(process + " leaves the group for a while");
+            case AcceptedLeader _ -> Optional.empty();
+        };
     }
 }

@@ -107,33 +107,24 @@ public final class GroupCodec implements Codec<GroupMessage> {
     }
 
     private Pickled value(GroupMessage message) {
-        if (message instanceof ListRequest) {
-            return Pickled.of(format().join());
-        } else if (message instanceof Join join) {
-            return message(
-                    format().join(), Pickled.tuple(GroupValues.id(join.id()), GroupValues.address(join.listener())));
-        } else if (message instanceof Addresses addresses) {
-            return GroupValues.addresses(addresses.members());
-        } else if (message instanceof Members members) {
-            return GroupValues.members(members.members());
-        } else if (message instanceof Reply sentence) {
-            return Pickled.of(sentence.text());
-        } else if (message instanceof Hello) {
-            return Pickled.of(format().hello());
-        } else if (message instanceof Greeting greeting) {
-            return message("OK", Pickled.of(greeting.text()));
-        } else if (message instanceof Election election) {
-            return election(election);
-        } else if (message instanceof Ok ok) {
-            return ok(ok);
-        } else if (message instanceof Coordinator coordinator) {
-            return coordinator(coordinator);
-        } else if (message instanceof Probe) {
-            return message(format().probe(), Pickled.none());
-        } else if (message instanceof ProbeAnswer) {
-            return Pickled.of(format().ok());
-        }
-        throw new IllegalArgumentException("never sent: " + message);
+        return switch (message) {
+            case ListRequest _ -> Pickled.of(format().join());
+            case Join join ->
+                message(
+                        format().join(),
+                        Pickled.tuple(GroupValues.id(join.id()), GroupValues.address(join.listener())));
+            case Addresses addresses -> GroupValues.addresses(addresses.members());
+            case Members members -> GroupValues.members(members.members());
+            case Reply sentence -> Pickled.of(sentence.text());
+            case Hello _ -> Pickled.of(format().hello());
+            case Greeting greeting -> message("OK", Pickled.of(greeting.text()));
+            case Election election -> election(election);
+            case Ok ok -> ok(ok);
+            case Coordinator coordinator -> coordinator(coordinator);
+            case Probe _ -> message(format().probe(), Pickled.none());
+            case ProbeAnswer _ -> Pickled.of(format().ok());
+            case InvalidRequest _ -> throw new IllegalArgumentException("never sent: " + message);
+        };
     }
 
     private static Pickled message(String verb, Pickled data) {

@@ -6,11 +6,16 @@ import dsim.actor.Address;
 import dsim.algorithm.Appearance;
 import dsim.algorithm.Deployment;
 import dsim.algorithms.gossip.protocol.GossipCopy;
+import dsim.algorithms.gossip.protocol.GossipObservation;
 import dsim.algorithms.gossip.protocol.GossipObservation.DeclaredDead;
+import dsim.algorithms.gossip.protocol.GossipObservation.Delivered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Joined;
+import dsim.algorithms.gossip.protocol.GossipObservation.ListReported;
 import dsim.algorithms.gossip.protocol.GossipObservation.NeighboursAdded;
+import dsim.algorithms.gossip.protocol.GossipObservation.Originated;
 import dsim.algorithms.gossip.protocol.GossipObservation.Registered;
 import dsim.algorithms.gossip.protocol.GossipObservation.Removed;
+import dsim.algorithms.gossip.protocol.GossipObservation.SeedsUnresponsive;
 import dsim.algorithms.gossip.protocol.Liveness;
 import dsim.algorithms.gossip.wire.LabMessage;
 import dsim.document.Numbers;
@@ -122,31 +127,42 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
         return ImmutableMap.of();
     }
 
-    private Optional<Appearance> onObservation(String name, Node node, Object observation) {
-        if (observation instanceof NeighboursAdded added) {
-            added.neighbours().forEach(neighbour -> node.peers.add(neighbour.address()));
-            return Optional.of(ofPeer(node));
-        } else if (observation instanceof Joined joined) {
-            joins++;
-            return Optional.of(ofPeer(node)
-                    .news(joins > FEW ? "" : name + " joins with " + Numbers.counted(joined.links(), "link")));
-        } else if (observation instanceof DeclaredDead death) {
-            String dead = death.neighbour().name();
-            node.peers.remove(death.neighbour().address());
-            Integer missed = node.unanswered.remove(dead);
-            String report = missed == null
-                    ? name + " reports " + dead + " dead"
-                    : missed(name, missed, dead) + ", and reports it dead";
-            return Optional.of(ofPeer(node).news(follows(name, dead) ? report : ""));
-        } else if (observation instanceof Registered registered) {
-            node.peers.add(registered.peer().address());
-            return Optional.of(ofSeed(node));
-        } else if (observation instanceof Removed removed) {
-            node.peers.remove(removed.peer().address());
-            return Optional.of(
-                    ofSeed(node).news(name + " removes " + removed.peer().name()));
+    private Optional<Appearance> onObservation(String name, Node node, Object subject) {
+        if (!(subject instanceof GossipObservation observation)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        return switch (observation) {
+            case NeighboursAdded added -> {
+                added.neighbours().forEach(neighbour -> node.peers.add(neighbour.address()));
+                yield Optional.of(ofPeer(node));
+            }
+            case Joined joined -> {
+                joins++;
+                yield Optional.of(ofPeer(node)
+                        .news(joins > FEW ? "" : name + " joins with " + Numbers.counted(joined.links(), "link")));
+            }
+            case DeclaredDead death -> Optional.of(onDeclaredDead(name, node, death));
+            case Registered registered -> {
+                node.peers.add(registered.peer().address());
+                yield Optional.of(ofSeed(node));
+            }
+            case Removed removed -> {
+                node.peers.remove(removed.peer().address());
+                yield Optional.of(
+                        ofSeed(node).news(name + " removes " + removed.peer().name()));
+            }
+            case ListReported _, SeedsUnresponsive _, Originated _, Delivered _ -> Optional.empty();
+        };
+    }
+
+    private Appearance onDeclaredDead(String name, Node node, DeclaredDead death) {
+        String dead = death.neighbour().name();
+        node.peers.remove(death.neighbour().address());
+        Integer missed = node.unanswered.remove(dead);
+        String report = missed == null
+                ? name + " reports " + dead + " dead"
+                : missed(name, missed, dead) + ", and reports it dead";
+        return ofPeer(node).news(follows(name, dead) ? report : "");
     }
 
     private ImmutableMap<Address, Appearance> onCopy(TraceEvent event, Node node, Optional<Object> message) {

@@ -11,6 +11,8 @@ import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage.AnnounceFailure;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Peers;
 import dsim.algorithms.torrent.protocol.TrackerUrl;
+import dsim.algorithms.torrent.protocol.TransferObservation;
+import dsim.algorithms.torrent.protocol.TransferObservation.Completed;
 import dsim.algorithms.torrent.protocol.TransferObservation.Joined;
 import dsim.algorithms.torrent.protocol.TransferObservation.Left;
 import dsim.algorithms.torrent.protocol.TransferObservation.PieceCompleted;
@@ -123,18 +125,23 @@ final class TransferReport implements LiveObserver {
         return message instanceof Piece piece ? piece.block().length() : 0;
     }
 
-    private void observe(Object observation) {
-        if (observation instanceof Joined joined) {
-            joinedAt = lastAt;
-            stored = joined.pieces();
-            missing = torrent.pieces() - stored;
-        } else if (observation instanceof PieceCompleted piece) {
-            fetched++;
-            samples.add(new Sample(lastAt, torrent.lengthOf(piece.piece())));
-        } else if (observation instanceof PieceCorrupt) {
-            corrupt++;
-        } else if (observation instanceof Left) {
-            hasLeft = true;
+    private void observe(Object subject) {
+        if (!(subject instanceof TransferObservation observation)) {
+            return;
+        }
+        switch (observation) {
+            case Joined joined -> {
+                joinedAt = lastAt;
+                stored = joined.pieces();
+                missing = torrent.pieces() - stored;
+            }
+            case PieceCompleted piece -> {
+                fetched++;
+                samples.add(new Sample(lastAt, torrent.lengthOf(piece.piece())));
+            }
+            case PieceCorrupt _ -> corrupt++;
+            case Left _ -> hasLeft = true;
+            case Completed _ -> {} // follows from the number of pieces
         }
     }
 

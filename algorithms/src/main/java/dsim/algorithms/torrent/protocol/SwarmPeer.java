@@ -13,6 +13,7 @@ import dsim.algorithms.torrent.protocol.PeerMessage.Choke;
 import dsim.algorithms.torrent.protocol.PeerMessage.Handshake;
 import dsim.algorithms.torrent.protocol.PeerMessage.Have;
 import dsim.algorithms.torrent.protocol.PeerMessage.Interested;
+import dsim.algorithms.torrent.protocol.PeerMessage.KeepAlive;
 import dsim.algorithms.torrent.protocol.PeerMessage.NotInterested;
 import dsim.algorithms.torrent.protocol.PeerMessage.Piece;
 import dsim.algorithms.torrent.protocol.PeerMessage.Request;
@@ -21,6 +22,7 @@ import dsim.algorithms.torrent.protocol.StorageMessage.BlockRead;
 import dsim.algorithms.torrent.protocol.StorageMessage.Open;
 import dsim.algorithms.torrent.protocol.StorageMessage.Opened;
 import dsim.algorithms.torrent.protocol.StorageMessage.PieceStored;
+import dsim.algorithms.torrent.protocol.StorageMessage.ReadBlock;
 import dsim.algorithms.torrent.protocol.StorageMessage.WriteBlock;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Announce;
 import dsim.algorithms.torrent.protocol.TrackerMessage.Event;
@@ -130,51 +132,46 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
 
     @Override
     public void onMessage(Address from, TorrentMessage message) {
-        if (message instanceof Opened stored) {
-            join(PieceSet.ofBits(torrent.pieces(), stored.bits()));
-        } else if (download == null || message instanceof TorrentMessage.UnsupportedHandshake) {
-            context.close(from);
-        } else if (message instanceof BlockRead block) {
-            uploads.onRead(block);
-        } else if (message instanceof PieceStored stored) {
-            onStored(stored);
-        } else if (message instanceof TrackerMessage answer) {
-            onListed(announcer.onAnswer(from, answer));
-        } else if (message instanceof Handshake handshake) {
-            connections.accept(from, handshake).ifPresent(this::onConnected);
-        } else if (message instanceof PeerMessage peerMessage) {
-            PeerConnection connection = connections.with(from);
-            if (connection == null || !connection.isOpen()) {
-                context.close(from);
-            } else {
-                onPeerMessage(connection, peerMessage);
+        switch (message) {
+            case Opened stored -> join(PieceSet.ofBits(torrent.pieces(), stored.bits()));
+            case TorrentMessage _ when download == null -> context.close(from);
+            case TorrentMessage.UnsupportedHandshake _ -> context.close(from);
+            case BlockRead block -> uploads.onRead(block);
+            case PieceStored stored -> onStored(stored);
+            case TrackerMessage answer -> onListed(announcer.onAnswer(from, answer));
+            case Handshake handshake -> connections.accept(from, handshake).ifPresent(this::onConnected);
+            case PeerMessage peerMessage -> {
+                PeerConnection connection = connections.with(from);
+                if (connection == null || !connection.isOpen()) {
+                    context.close(from);
+                } else {
+                    onPeerMessage(connection, peerMessage);
+                }
             }
+            case Open _, ReadBlock _, WriteBlock _ -> {} // only the storage handles these
         }
     }
 
     private void onPeerMessage(PeerConnection from, PeerMessage message) {
-        if (message instanceof Have have) {
-            onHave(from, have.piece());
-        } else if (message instanceof Piece piece) {
-            onPiece(from, piece);
-        } else if (message instanceof Request request) {
-            onRequest(from, request);
-        } else if (message instanceof Bitfield bitfield) {
-            onBitfield(from, bitfield);
-        } else if (message instanceof Choke) {
-            from.isChoking = true;
-            release(from);
-        } else if (message instanceof Unchoke) {
-            from.isChoking = false;
-            request(from);
-        } else if (message instanceof Interested) {
-            from.isInterested = true;
-            fillFreeSlots();
-        } else if (message instanceof NotInterested) {
-            from.isInterested = false;
-            fillFreeSlots();
-        } else if (message instanceof Cancel cancel) {
-            uploads.cancel(from, new Request(cancel.piece(), cancel.begin(), cancel.length()));
+        switch (message) {
+            case Have have -> onHave(from, have.piece());
+            case Piece piece -> onPiece(from, piece);
+            case Request request -> onRequest(from, request);
+            case Bitfield bitfield -> onBitfield(from, bitfield);
+            case Choke _ -> {
+                from.isChoking = true;
+                release(from);
+            }
+            case Unchoke _ -> {
+                from.isChoking = false;
+                request(from);
+            }
+            case Interested _, NotInterested _ -> {
+                from.isInterested = message instanceof Interested;
+                fillFreeSlots();
+            }
+            case Cancel cancel -> uploads.cancel(from, new Request(cancel.piece(), cancel.begin(), cancel.length()));
+            case Handshake _, KeepAlive _ -> {} // they only open the connection, and keep it open
         }
     }
 

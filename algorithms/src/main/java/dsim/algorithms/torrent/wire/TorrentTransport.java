@@ -2,6 +2,7 @@ package dsim.algorithms.torrent.wire;
 
 import dsim.actor.Address;
 import dsim.algorithms.torrent.protocol.PeerMessage;
+import dsim.algorithms.torrent.protocol.StorageMessage;
 import dsim.algorithms.torrent.protocol.TorrentMessage;
 import dsim.algorithms.torrent.protocol.TrackerMessage;
 import dsim.algorithms.torrent.protocol.TrackerUrl;
@@ -54,16 +55,13 @@ public record TorrentTransport(TrackerUrl tracker, boolean expectsEncryption) im
         @Override
         public void encode(TorrentMessage message, ByteSink out) {
             hasSent = true;
-            if (message instanceof PeerMessage toPeer) {
-                PeerFrames.write(toPeer, out);
-            } else if (message instanceof TrackerMessage.Announce announce) {
-                out.putBytes(TrackerRequest.of(tracker, announce));
-            } else if (message instanceof TrackerMessage.AnnounceAt at) {
-                out.putBytes(TrackerRequest.of(at.url(), at.announce()));
-            } else if (message instanceof TrackerMessage answer) {
-                out.putBytes(TrackerResponse.of(answer));
-            } else {
-                throw new IllegalArgumentException("not a message to a peer or tracker: " + message);
+            switch (message) {
+                case PeerMessage toPeer -> PeerFrames.write(toPeer, out);
+                case TrackerMessage.Announce announce -> out.putBytes(TrackerRequest.of(tracker, announce));
+                case TrackerMessage.AnnounceAt at -> out.putBytes(TrackerRequest.of(at.url(), at.announce()));
+                case TrackerMessage answer -> out.putBytes(TrackerResponse.of(answer));
+                case StorageMessage _, TorrentMessage.UnsupportedHandshake _ ->
+                    throw new IllegalArgumentException("not a message to a peer or tracker: " + message);
             }
         }
 

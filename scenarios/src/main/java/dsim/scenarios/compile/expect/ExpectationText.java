@@ -16,22 +16,18 @@ public final class ExpectationText {
     private ExpectationText() {}
 
     public static String of(ExpectationSpec spec) {
-        if (spec instanceof ExpectationSpec.Always always) {
-            return "always " + always.check().name();
-        } else if (spec instanceof ExpectationSpec.Eventually eventually) {
-            return "eventually " + eventually.check().name()
-                    + within(eventually.within())
-                    + " after " + eventually.after().word();
-        } else if (spec instanceof ExpectationSpec.Finally last) {
-            return "finally " + last.check().name() + within(spec.finalWindow());
-        } else if (spec instanceof ExpectationSpec.Sometimes sometimes) {
-            return "sometimes " + sometimes.check().name();
-        } else if (spec instanceof ExpectationSpec.AtEnd atEnd) {
-            return "at end " + atEnd.measure().name() + bounds(atEnd);
-        } else if (spec instanceof ExpectationSpec.History history) {
-            return "linearizable " + history.model();
-        }
-        throw new AssertionError("unhandled: " + spec);
+        return switch (spec) {
+            case ExpectationSpec.Always always -> "always " + always.check().name();
+            case ExpectationSpec.Eventually eventually ->
+                "eventually " + eventually.check().name()
+                        + within(eventually.within())
+                        + " after " + eventually.after().word();
+            case ExpectationSpec.Finally last -> "finally " + last.check().name() + within(spec.finalWindow());
+            case ExpectationSpec.Sometimes sometimes ->
+                "sometimes " + sometimes.check().name();
+            case ExpectationSpec.AtEnd atEnd -> "at end " + atEnd.measure().name() + bounds(atEnd);
+            case ExpectationSpec.History history -> "linearizable " + history.model();
+        };
     }
 
     private static String bounds(ExpectationSpec.AtEnd atEnd) {

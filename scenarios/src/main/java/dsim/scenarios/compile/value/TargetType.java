@@ -131,12 +131,11 @@ public final class TargetType extends ValueType<Target> {
 
     @Override
     public Optional<Target> read(Tree tree, Scope scope) {
-        if (tree instanceof Tree.Mapping) {
-            return (isLast(tree) ? LAST_OF : SOME).read(tree, scope);
-        } else if (tree instanceof Tree.Listing listing) {
-            return entries(this, listing, scope).map(TargetType::united);
-        }
-        return tree instanceof Tree.Leaf leaf && !leaf.isNothing() ? named(leaf, scope) : refuse(tree, scope);
+        return switch (tree) {
+            case Tree.Mapping _ -> (isLast(tree) ? LAST_OF : SOME).read(tree, scope);
+            case Tree.Listing listing -> entries(this, listing, scope).map(TargetType::united);
+            case Tree.Leaf leaf -> leaf.isNothing() ? refuse(tree, scope) : named(leaf, scope);
+        };
     }
 
     private static <T> Optional<ImmutableList<T>> entries(ValueType<T> type, Tree.Listing listing, Scope scope) {

@@ -126,18 +126,14 @@ final class RoundTrips {
     }
 
     private static long least(Latency latency) {
-        if (latency instanceof Latency.Constant constant) {
-            return constant.latencyNanos();
-        } else if (latency instanceof Latency.Uniform uniform) {
-            return uniform.minNanos();
-        } else if (latency instanceof Latency.Exponential exponential) {
-            return exponential.minNanos();
-        } else if (latency instanceof Latency.Pareto pareto) {
-            return pareto.minNanos();
-        }
-        return latency instanceof Latency.Empirical measured
-                ? measured.sortedNanos().get(0)
-                : 0;
+        return switch (latency) {
+            case Latency.Constant constant -> constant.latencyNanos();
+            case Latency.Uniform uniform -> uniform.minNanos();
+            case Latency.Exponential exponential -> exponential.minNanos();
+            case Latency.Pareto pareto -> pareto.minNanos();
+            case Latency.Empirical measured -> measured.sortedNanos().get(0);
+            case Latency.Normal _, Latency.Lognormal _ -> 0;
+        };
     }
 
     void on(TraceEvent event) {

@@ -53,19 +53,19 @@ public final class InputOptions {
     }
 
     private boolean has(Places places) {
-        if (places instanceof Places.Identities of) {
-            return groupWithIdentities(of).isPresent();
-        } else if (places instanceof Places.Processes of) {
-            return !groups.isEmpty()
-                    && groups.values().stream()
-                            .allMatch(group -> of.algorithms().contains(algorithm(group)));
-        } else if (places instanceof Places.OfEachNode of) {
-            return runs(of.algorithm());
-        } else if (places instanceof Places.Starters of) {
-            return of.algorithm().map(this::runs).orElse(true)
-                    && !requests(places).isEmpty();
-        }
-        return places instanceof Places.Clocks || !requests(places).isEmpty();
+        return switch (places) {
+            case Places.Identities of -> groupWithIdentities(of).isPresent();
+            case Places.Processes of ->
+                !groups.isEmpty()
+                        && groups.values().stream()
+                                .allMatch(group -> of.algorithms().contains(algorithm(group)));
+            case Places.OfEachNode of -> runs(of.algorithm());
+            case Places.Starters of ->
+                of.algorithm().map(this::runs).orElse(true) && !requests(places).isEmpty();
+            case Places.Clocks _ -> true;
+            case Places.Usual _, Places.UpTo _, Places.Size _, Places.Requests _, Places.Table _ ->
+                !requests(places).isEmpty();
+        };
     }
 
     /** Whether an option is an input for which the scenario has a place. */

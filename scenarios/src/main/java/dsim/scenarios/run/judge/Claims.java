@@ -75,38 +75,39 @@ public final class Claims {
 
     private Claim claim(ExpectationSpec spec) {
         String name = ExpectationText.of(spec);
-        if (spec instanceof ExpectationSpec.Always always) {
-            return claim(spec, always.check(), condition -> new Invariant(name, condition));
-        } else if (spec instanceof ExpectationSpec.Eventually eventually) {
-            return claim(
-                    spec,
-                    eventually.check().after(eventually.after()),
-                    condition -> deadline(name, condition, eventually));
-        } else if (spec instanceof ExpectationSpec.Finally last) {
-            return claim(
-                    spec,
-                    last.check(),
-                    condition -> spec.finalWindow()
-                            .<Expectation>map(window -> new Recently(name, condition, window))
-                            .orElseGet(() -> new Finally(name, condition)));
-        } else if (spec instanceof ExpectationSpec.Sometimes sometimes) {
-            return claim(spec, sometimes.check(), condition -> Invariant.sometimes(name, condition));
-        } else if (spec instanceof ExpectationSpec.AtEnd limit) {
-            Bound bound = new Bound(
-                    name,
-                    metrics.apply(limit.measure()),
-                    limit.min(),
-                    limit.max(),
-                    value -> ExpectationText.observed(value, limit.measure().unit()));
-            return new Claim(spec, bound, Optional.empty(), scenario.hasPrograms());
-        } else if (spec instanceof ExpectationSpec.History history) {
-            return new Claim(
-                    spec,
-                    ProgramHistory.orPlain(scenario, name, history.model()),
-                    Optional.empty(),
-                    scenario.hasPrograms());
-        }
-        throw new AssertionError("unhandled: " + spec);
+        return switch (spec) {
+            case ExpectationSpec.Always always ->
+                claim(spec, always.check(), condition -> new Invariant(name, condition));
+            case ExpectationSpec.Eventually eventually ->
+                claim(
+                        spec,
+                        eventually.check().after(eventually.after()),
+                        condition -> deadline(name, condition, eventually));
+            case ExpectationSpec.Finally last ->
+                claim(
+                        spec,
+                        last.check(),
+                        condition -> spec.finalWindow()
+                                .<Expectation>map(window -> new Recently(name, condition, window))
+                                .orElseGet(() -> new Finally(name, condition)));
+            case ExpectationSpec.Sometimes sometimes ->
+                claim(spec, sometimes.check(), condition -> Invariant.sometimes(name, condition));
+            case ExpectationSpec.AtEnd limit -> {
+                Bound bound = new Bound(
+                        name,
+                        metrics.apply(limit.measure()),
+                        limit.min(),
+                        limit.max(),
+                        value -> ExpectationText.observed(value, limit.measure().unit()));
+                yield new Claim(spec, bound, Optional.empty(), scenario.hasPrograms());
+            }
+            case ExpectationSpec.History history ->
+                new Claim(
+                        spec,
+                        ProgramHistory.orPlain(scenario, name, history.model()),
+                        Optional.empty(),
+                        scenario.hasPrograms());
+        };
     }
 
     private Claim claim(ExpectationSpec spec, Check<?> check, Function<Condition, Expectation> expectation) {

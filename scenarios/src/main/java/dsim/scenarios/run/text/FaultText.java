@@ -253,20 +253,15 @@ public final class FaultText {
     }
 
     private String names(Target target) {
-        if (target instanceof Target.Nodes nodes) {
-            return names(nodes.addresses());
-        } else if (target instanceof Target.Holders holders) {
-            return "the " + holders.role();
-        } else if (target instanceof Target.Trigger) {
-            return "the triggering node";
-        } else if (target instanceof Target.Pick pick) {
-            return pick.count() + " of " + names(pick.of());
-        } else if (target instanceof Target.Share share) {
-            return Numbers.percent(share.ratio()) + " of " + names(share.of());
-        } else if (target instanceof Target.Union union) {
-            return union.parts().stream().map(this::names).collect(Collectors.joining(" and "));
-        }
-        return "the nodes that crashed last";
+        return switch (target) {
+            case Target.Nodes nodes -> names(nodes.addresses());
+            case Target.Holders holders -> "the " + holders.role();
+            case Target.Trigger _ -> "the triggering node";
+            case Target.Pick pick -> pick.count() + " of " + names(pick.of());
+            case Target.Share share -> Numbers.percent(share.ratio()) + " of " + names(share.of());
+            case Target.Union union -> union.parts().stream().map(this::names).collect(Collectors.joining(" and "));
+            case Target.LastCrashed _ -> "the nodes that crashed last";
+        };
     }
 
     /** Names some nodes, such as {@code p1 and p3}, {@code p5–p9} or {@code 12 nodes}. */

@@ -98,15 +98,14 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
     }
 
     private String action() {
-        if (begin.subject() instanceof Operation.Read read) {
-            return "reads " + assignment(read.key());
-        } else if (begin.subject() instanceof Operation.Write write) {
-            return "writes " + assignment(write.key());
-        } else if (begin.subject() instanceof Operation.CompareAndSet cas) {
-            return "writes " + assignment(cas.key()) + " if it finds " + shown(cas.expected());
-        }
-        String key = ((Operation.Remove) begin.subject()).key();
-        return "removes " + (key.isEmpty() ? "the value" : key);
+        return switch ((Operation) begin.subject()) {
+            case Operation.Read read -> "reads " + assignment(read.key());
+            case Operation.Write write -> "writes " + assignment(write.key());
+            case Operation.CompareAndSet cas ->
+                "writes " + assignment(cas.key()) + " if it finds " + shown(cas.expected());
+            case Operation.Remove remove -> "removes " + (remove.key().isEmpty() ? "the value" : remove.key());
+            case Operation.Done _, Operation.Failed _ -> throw new AssertionError("begins no operation: " + begin);
+        };
     }
 
     private String assignment(String key) {

@@ -8,14 +8,19 @@ import dsim.algorithms.bitcoin.chain.BlockHeader;
 import dsim.algorithms.bitcoin.chain.Hash256;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.BlockMessage;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetBlocks;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetData;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetHeaders;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Headers;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Inv;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.InvalidFrame;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.NotFound;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Other;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Ping;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Pong;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Receiving;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Reject;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Verack;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Version;
 import dsim.algorithms.bitcoin.protocol.InventoryItem;
 import dsim.algorithms.bitcoin.protocol.client.ClientObservation.PeerReacted;
@@ -126,27 +131,30 @@ final class SubmitBlock implements PeerTask {
 
     @Override
     public void onMessage(BitcoinMessage message) {
-        if (message instanceof GetData get) {
-            onGetData(get);
-        } else if (message instanceof GetHeaders) {
+        switch (message) {
+            case GetData get -> onGetData(get);
             // nodes request headers from peers that offer blocks; an invalid header would be misbehavior
-            connection.send(new Headers(ImmutableList.of()));
-        } else if (message instanceof Reject received) {
-            onReject(received);
-        } else if (message instanceof Inv inv) {
-            wasAnnounced |= wasRequested
-                    && inv.items().stream()
-                            .anyMatch(item -> item.isBlock() && item.hash().equals(hash));
-        } else if (message instanceof Headers headers) {
-            wasAnnounced |= wasRequested
-                    && headers.headers().stream().map(BlockHeader::hash).anyMatch(hash::equals);
-        } else if (message instanceof Pong pong) {
-            onPong(pong.nonce());
-        } else if (message instanceof BlockMessage it) {
-            onBlock(it.block());
-        } else if (message instanceof NotFound not && retrieval == Retrieval.NOTHING) {
-            boolean isMeant = not.items().stream().anyMatch(item -> item.hash().equals(hash));
-            retrieval = isMeant ? Retrieval.NOT_FOUND : retrieval;
+            case GetHeaders _ -> connection.send(new Headers(ImmutableList.of()));
+            case Reject received -> onReject(received);
+            case Inv inv ->
+                wasAnnounced |= wasRequested
+                        && inv.items().stream()
+                                .anyMatch(item -> item.isBlock() && item.hash().equals(hash));
+            case Headers headers ->
+                wasAnnounced |= wasRequested
+                        && headers.headers().stream().map(BlockHeader::hash).anyMatch(hash::equals);
+            case Pong pong -> onPong(pong.nonce());
+            case BlockMessage it -> onBlock(it.block());
+            case NotFound not -> onNotFound(not);
+            case Version _, Verack _, Ping _, Receiving _, InvalidFrame _ -> {} // the connection handles these
+            case GetBlocks _, Other _ -> {} // they say nothing about the block
+        }
+    }
+
+    private void onNotFound(NotFound not) {
+        if (retrieval == Retrieval.NOTHING
+                && not.items().stream().anyMatch(item -> item.hash().equals(hash))) {
+            retrieval = Retrieval.NOT_FOUND;
         }
     }
 

@@ -17,10 +17,12 @@ import dsim.algorithms.bitcoin.protocol.BitcoinMessage.GetHeaders;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Headers;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Inv;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.InvalidFrame;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.NotFound;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Other;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Ping;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Pong;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Receiving;
+import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Reject;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Verack;
 import dsim.algorithms.bitcoin.protocol.BitcoinMessage.Version;
 import dsim.algorithms.bitcoin.protocol.InventoryItem;
@@ -112,32 +114,27 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
     }
 
     private void onMessage(Session session, BitcoinMessage message) {
-        if (message instanceof Version version) {
-            onVersion(session, version);
-        } else if (message instanceof Verack) {
-            onVerack(session);
-        } else if (message instanceof InvalidFrame frame) {
-            responder.onInvalidFrame(session, frame);
-        } else if (!session.isReady) {
-            responder.onMessageBeforeHandshake(session, message);
-        } else if (message instanceof Receiving && !session.requested.isEmpty()) {
+        switch (message) {
+            case Version version -> onVersion(session, version);
+            case Verack _ -> onVerack(session);
+            case InvalidFrame frame -> responder.onInvalidFrame(session, frame);
+            case BitcoinMessage _ when !session.isReady -> responder.onMessageBeforeHandshake(session, message);
+            case Receiving _ -> onReceiving(session);
+            case Ping ping -> session.send(new Pong(ping.nonce()));
+            case GetHeaders get -> server.onGetHeaders(session, get);
+            case GetBlocks get -> server.onGetBlocks(session, get);
+            case GetData get -> server.onGetData(session, get.items());
+            case Inv inv -> onInv(session, inv.items());
+            case Headers headers -> onHeaders(session, headers.headers());
+            case BlockMessage it -> onBlock(session, it.block());
+            case Other other -> responder.onOtherMessage(session, other.command());
+            case Pong _, NotFound _, Reject _ -> {} // they need no answer
+        }
+    }
+
+    private void onReceiving(Session session) {
+        if (!session.requested.isEmpty()) {
             context.setTimer(new PeerTimer.BlocksTimeout(session.peer), BLOCKS_WITHIN);
-        } else if (message instanceof Ping ping) {
-            session.send(new Pong(ping.nonce()));
-        } else if (message instanceof GetHeaders get) {
-            server.onGetHeaders(session, get);
-        } else if (message instanceof GetBlocks get) {
-            server.onGetBlocks(session, get);
-        } else if (message instanceof GetData get) {
-            server.onGetData(session, get.items());
-        } else if (message instanceof Inv inv) {
-            onInv(session, inv.items());
-        } else if (message instanceof Headers headers) {
-            onHeaders(session, headers.headers());
-        } else if (message instanceof BlockMessage it) {
-            onBlock(session, it.block());
-        } else if (message instanceof Other other) {
-            responder.onOtherMessage(session, other.command());
         }
     }
 
@@ -278,21 +275,23 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
 
     private void validate(Session session, Block block, Hash256 hash) {
         Hash256 content = Hash256.ofContent(block.toBytes().toByteArray());
-        Verdict verdict = tree.add(block);
-        if (verdict instanceof Verdict.Best best) {
-            context.emit(
-                    new BlockAccepted(session.peer, hash, content, tree.height(), best.abandoned(), best.joined()));
-            announce(hash);
-        } else if (verdict instanceof Verdict.SideBranch) {
-            context.emit(new SideBlockStored(session.peer, hash, content));
-            if (profile.announcesForks()) {
+        switch (tree.add(block)) {
+            case Verdict.Best best -> {
+                context.emit(
+                        new BlockAccepted(session.peer, hash, content, tree.height(), best.abandoned(), best.joined()));
                 announce(hash);
             }
-        } else if (verdict instanceof Verdict.Ignored) {
-            context.emit(new BlockIgnored(session.peer, hash, content));
-        } else if (verdict instanceof Verdict.Rejected rejected) {
-            responder.reject(session, "block", hash, content, rejected);
-            return;
+            case Verdict.SideBranch _ -> {
+                context.emit(new SideBlockStored(session.peer, hash, content));
+                if (profile.announcesForks()) {
+                    announce(hash);
+                }
+            }
+            case Verdict.Ignored _ -> context.emit(new BlockIgnored(session.peer, hash, content));
+            case Verdict.Rejected rejected -> {
+                responder.reject(session, "block", hash, content, rejected);
+                return;
+            }
         }
         if (session.requested.isEmpty()) {
             context.cancelTimer(new PeerTimer.BlocksTimeout(session.peer));
@@ -327,14 +326,10 @@ public final class BitcoinPeer implements Actor<BitcoinMessage, PeerTimer> {
 
     @Override
     public void onTimer(PeerTimer wait) {
-        if (wait instanceof PeerTimer.VerackTimeout forVerack) {
-            sessions.disconnect(forVerack.peer());
-        } else if (wait instanceof PeerTimer.BlocksTimeout forBlocks) {
-            sessions.disconnect(forBlocks.peer());
-        } else if (wait instanceof PeerTimer.Reconnect again) {
-            connect(again.neighbour());
-        } else {
-            throw new AssertionError("unhandled: " + wait);
+        switch (wait) {
+            case PeerTimer.VerackTimeout timeout -> sessions.disconnect(timeout.peer());
+            case PeerTimer.BlocksTimeout timeout -> sessions.disconnect(timeout.peer());
+            case PeerTimer.Reconnect again -> connect(again.neighbour());
         }
     }
 
