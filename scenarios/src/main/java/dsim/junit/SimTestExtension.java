@@ -74,7 +74,7 @@ final class SimTestExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public String getDisplayName(int invocationIndex) {
-            return seeds.size() == 1 ? "seed " + seeds.get(0) : seeds.size() + " seeds";
+            return seeds.size() == 1 ? "seed " + seeds.getFirst() : seeds.size() + " seeds";
         }
 
         @Override

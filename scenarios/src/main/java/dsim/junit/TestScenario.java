@@ -84,7 +84,7 @@ record TestScenario(
 
     /** Judges a seed. The result is empty if the thread is interrupted. */
     Optional<Judgement> judge(Seed seed) {
-        TraceSink interruption = event -> stopIfInterrupted();
+        TraceSink interruption = _ -> stopIfInterrupted();
         RunResult drawn = new SimulatedRun(withSeed(seed, interruption), interruption)
                 .plannedFaults(plannedFaults())
                 .explain();
@@ -124,7 +124,7 @@ record TestScenario(
         }
         try {
             return algorithms.scenarios().read(name);
-        } catch (FileNotFoundException e) {
+        } catch (FileNotFoundException _) {
             throw new FileNotFoundException(name + " is neither beside " + test.getSimpleName() + " nor in "
                     + Path.of("").toAbsolutePath() + " nor beside an algorithm");
         }

@@ -37,7 +37,7 @@ class TestScenarioTest {
     @Test
     void reportsAnExceptionInsteadOfTheCheckThatItCutsShort(@TempDir Path directory) throws IOException {
         Algorithm<?, ?, ?> algorithm = Algorithm.<Config, Ping, String>named(
-                        "thrower", Config.class, Ping.class, (group, context) -> new Thrower())
+                        "thrower", Config.class, Ping.class, (_, _) -> new Thrower())
                 .summary("throws at its start")
                 .build();
         Path file = Files.writeString(directory.resolve("lab.yaml"), """

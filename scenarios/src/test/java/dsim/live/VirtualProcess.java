@@ -177,7 +177,7 @@ public final class VirtualProcess implements IoDriver, HostControl<Input.Planned
 
     @Override
     public void at(long nanos, Runnable task) {
-        internet.at(startNanos + nanos, () -> step(at -> task.run()));
+        internet.at(startNanos + nanos, () -> step(_ -> task.run()));
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class Aggregate<S extends TraceSink> {
 
     /** An aggregate of events only. */
     public Aggregate(Supplier<S> create) {
-        this(others -> create.get());
+        this(_ -> create.get());
     }
 
     /** An aggregate that uses others of the same run. */

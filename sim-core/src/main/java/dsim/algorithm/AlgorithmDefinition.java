@@ -75,7 +75,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         CheckDefinition<C> done = new CheckDefinition<>(
                 "requests-done",
                 "there are client requests, and all are done. The check is never vacuous",
-                (run, shared) -> shared.of(Aggregate.REQUESTS).allDone());
+                (_, shared) -> shared.of(Aggregate.REQUESTS).allDone());
         return ImmutableList.<CheckDefinition<C>>builder().addAll(own).add(done).build();
     }
 
@@ -252,7 +252,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
      * say, without a full stop.
      */
     public Function<TraceEvent, Optional<String>> narrator() {
-        return parts.narrator.map(Supplier::get).orElse(event -> Optional.empty());
+        return parts.narrator.map(Supplier::get).orElse(_ -> Optional.empty());
     }
 
     public boolean hasNarrator() {
@@ -304,25 +304,25 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         private String example;
         private Optional<Class<? extends Record>> identity = Optional.empty();
         private Function<C, Transport<M>> transport;
-        private Function<C, Deadlines> deadlines = any -> Deadlines.DEFAULT;
+        private Function<C, Deadlines> deadlines = _ -> Deadlines.DEFAULT;
         private Optional<Function<C, Storage<M>>> storage = Optional.empty();
         private Optional<Linearizable.Model> history = Optional.empty();
         private boolean isListening = true;
         private boolean isServer;
         private boolean mayLoseState;
         private Optional<Quorum<C>> quorum = Optional.empty();
-        private BiFunction<C, Integer, Tolerance> tolerance = (group, nodes) -> Tolerance.ALL;
-        private BiFunction<C, Integer, Optional<String>> problem = (group, nodes) -> Optional.empty();
+        private BiFunction<C, Integer, Tolerance> tolerance = (_, _) -> Tolerance.ALL;
+        private BiFunction<C, Integer, Optional<String>> problem = (_, _) -> Optional.empty();
         private BiFunction<Deployment<C>, SharedAggregates, Supplier<ImmutableList<String>>> theory =
-                (run, shared) -> ImmutableList::of;
+                (_, _) -> ImmutableList::of;
         private Optional<Supplier<RequestTracker>> requests = Optional.empty();
         private final Map<String, Function<C, Duration>> timeouts = new TreeMap<>();
-        private Function<C, Optional<String>> sameForAllSeeds = group -> Optional.empty();
+        private Function<C, Optional<String>> sameForAllSeeds = _ -> Optional.empty();
         private Optional<Supplier<Function<TraceEvent, Optional<String>>>> narrator = Optional.empty();
         private Function<Deployment<C>, Function<TraceEvent, Map<Address, Appearance>>> appearances =
-                run -> event -> ImmutableMap.of();
-        private Function<TraceEvent, ImmutableList<String>> details = event -> ImmutableList.of();
-        private Function<Function<String, Measurement>, String> answer = metric -> "";
+                _ -> _ -> ImmutableMap.of();
+        private Function<TraceEvent, ImmutableList<String>> details = _ -> ImmutableList.of();
+        private Function<Function<String, Measurement>, String> answer = _ -> "";
         private final ImmutableList.Builder<String> assumptions = ImmutableList.builder();
         private final List<Revision> revisions = new ArrayList<>();
         private final List<Function<Map<Address, Object>, NodeResult>> localResults = new ArrayList<>();
@@ -343,7 +343,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
             this.actor = actor;
             this.example = "nodes: {p: {run: " + name + ", count: 7}}";
             Transport<M> datagrams = RecordTransport.datagram(messages);
-            this.transport = any -> datagrams;
+            this.transport = _ -> datagrams;
         }
 
         @Override
@@ -424,7 +424,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> action(String word, String doc, M message) {
-            return action(word, doc, NoArguments.class, none -> message);
+            return action(word, doc, NoArguments.class, _ -> message);
         }
 
         @Override
@@ -436,7 +436,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> check(String word, String doc, Function<Deployment<C>, Condition> condition) {
-            return check(word, doc, (run, shared) -> condition.apply(run));
+            return check(word, doc, (run, _) -> condition.apply(run));
         }
 
         /**
@@ -454,7 +454,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
                 String doc,
                 Function<Deployment<C>, Condition> condition,
                 CheckDefinition.Trait... traits) {
-            return check(word, doc, (run, shared) -> condition.apply(run), traits);
+            return check(word, doc, (run, _) -> condition.apply(run), traits);
         }
 
         /** A condition on aggregates that declares how scenarios should use it. */
@@ -522,7 +522,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> report(String word, Function<Deployment<C>, ReportObserver> observer) {
-            reportObservers.put(word, (run, aggregates) -> observer.apply(run));
+            reportObservers.put(word, (run, _) -> observer.apply(run));
             return this;
         }
 
@@ -540,7 +540,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> localResult(Supplier<NodeResult> perStart) {
-            return localResult(identities -> perStart.get());
+            return localResult(_ -> perStart.get());
         }
 
         /** Adds a part of a node's result that needs the identities of all nodes. */
@@ -569,7 +569,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> theory(Function<Deployment<C>, ImmutableList<String>> statements) {
-            return observedTheory((run, shared) -> () -> statements.apply(run));
+            return observedTheory((run, _) -> () -> statements.apply(run));
         }
 
         /**

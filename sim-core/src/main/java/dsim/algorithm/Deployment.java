@@ -35,7 +35,7 @@ public record Deployment<C>(
             FaultSchedule faults,
             ImmutableList<Link> links,
             ImmutableList<Record> others) {
-        this(groups, actions, faults, links, others, (from, to) -> links.get(0));
+        this(groups, actions, faults, links, others, (_, _) -> links.getFirst());
     }
 
     /**
@@ -58,7 +58,7 @@ public record Deployment<C>(
 
     /** The configuration of the first group. */
     public C config() {
-        return groups.get(0).config();
+        return groups.getFirst().config();
     }
 
     /** All nodes that run the algorithm, in the order of the scenario. */

@@ -204,17 +204,17 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
         private final ImmutableMap.Builder<String, Function<C, ImmutableList<Address>>> addressLists =
                 ImmutableMap.builder();
         private Optional<DialectPort> dialectPort = Optional.empty();
-        private Function<Map<String, String>, ImmutableMap<String, String>> implied = chosen -> ImmutableMap.of();
-        private Function<String, ImmutableMap<String, String>> shorthand = argument -> ImmutableMap.of();
-        private Function<C, Optional<String>> expectations = config -> Optional.empty();
+        private Function<Map<String, String>, ImmutableMap<String, String>> implied = _ -> ImmutableMap.of();
+        private Function<String, ImmutableMap<String, String>> shorthand = _ -> ImmutableMap.of();
+        private Function<C, Optional<String>> expectations = _ -> Optional.empty();
         private boolean isIpv4Only;
         private boolean servesIpv4Peers;
         private boolean isAnnouncingAddress;
-        private Predicate<C> isSharingHost = config -> false;
+        private Predicate<C> isSharingHost = _ -> false;
         private Class<O> options;
         private BiFunction<O, ZonedDateTime, String> scenario;
-        private ToIntFunction<C> port = config -> 0;
-        private Function<LiveRequest<C, O>, LiveObserver> observer = request -> event -> {};
+        private ToIntFunction<C> port = _ -> 0;
+        private Function<LiveRequest<C, O>, LiveObserver> observer = _ -> _ -> {};
 
         private Optional<BiFunction<O, Path, Storage<M>>> storage = Optional.empty();
         private Optional<BiFunction<C, InputFile, MessageFile<M>>> offlineMessages = Optional.empty();
@@ -227,7 +227,7 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
             this.word = word;
             this.summary = summary;
             this.options = options;
-            this.scenario = (none, now) -> "nodes: {" + word + ": {run: " + algorithm + "}}";
+            this.scenario = (_, _) -> "nodes: {" + word + ": {run: " + algorithm + "}}";
         }
 
         @Override
@@ -240,7 +240,7 @@ public final class LiveModeDefinition<C extends Record, M, O extends Record> {
 
         @Override
         public Builder<C, M, O> scenario(Function<O, String> yaml) {
-            return scenario((given, now) -> yaml.apply(given));
+            return scenario((given, _) -> yaml.apply(given));
         }
 
         @Override

@@ -16,7 +16,7 @@ public record MetricDefinition(String name, String doc, Unit unit, Function<Shar
 
     /** Creates the definition of a metric that receives the events itself, and uses no aggregate. */
     public MetricDefinition(String name, String doc, Unit unit, Supplier<Metric> metric) {
-        this(name, doc, unit, views -> metric.get());
+        this(name, doc, unit, _ -> metric.get());
     }
 
     /** The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit. */

@@ -16,7 +16,7 @@ public final class SharedAggregates {
 
     /** The aggregates of a run whose groups are unknown. */
     public SharedAggregates() {
-        this(config -> List.of());
+        this(_ -> List.of());
     }
 
     /**

@@ -18,7 +18,7 @@ final class Agreement extends SafetyCondition {
     void judge(Evidence now) {
         if (now.event() instanceof Property.Decided decided) {
             count();
-            Decision first = firstByKey.computeIfAbsent(decided.key(), key -> new Decision(decided.value(), now));
+            Decision first = firstByKey.computeIfAbsent(decided.key(), _ -> new Decision(decided.value(), now));
             if (!first.value.equals(decided.value())) {
                 contradict(
                         first.evidence,

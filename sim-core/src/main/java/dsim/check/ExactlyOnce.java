@@ -99,7 +99,7 @@ final class ExactlyOnce implements Condition, StateSink {
     }
 
     private void join(Evidence.Party process) {
-        members.computeIfAbsent(process, any -> new Member()).missing.addAll(first.keySet());
+        members.computeIfAbsent(process, _ -> new Member()).missing.addAll(first.keySet());
     }
 
     /** Threads are known from their first delivery on, and take the place of their node. */

@@ -71,6 +71,6 @@ public record Judged(long count, String noun, ImmutableList<Address> leftOut, Do
     Optional<String> advice() {
         return leftOut.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Make sure that " + leftOut.get(0).host() + " can take part and report in time");
+                : Optional.of("Make sure that " + leftOut.getFirst().host() + " can take part and report in time");
     }
 }

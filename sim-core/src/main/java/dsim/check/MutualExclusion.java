@@ -36,12 +36,10 @@ final class MutualExclusion extends SafetyCondition {
     void judge(Evidence now) {
         if (now.event() instanceof Property.Acquired acquired) {
             count();
-            Hold hold = byLock.computeIfAbsent(acquired.lock(), lock -> new Hold(acquired.holder(), now));
+            Hold hold = byLock.computeIfAbsent(acquired.lock(), _ -> new Hold(acquired.holder(), now));
             if (!hold.isOf(now.node(), acquired.holder())) {
                 contradict(hold.evidence, now, hold.evidence + " and still held it when " + now);
-            } else if (!firstByLock
-                    .computeIfAbsent(acquired.lock(), lock -> hold)
-                    .isOf(now.node(), acquired.holder())) {
+            } else if (!firstByLock.computeIfAbsent(acquired.lock(), _ -> hold).isOf(now.node(), acquired.holder())) {
                 passedOn.add(acquired.lock());
                 noteEvidence(acquired.lock());
             }

@@ -2,7 +2,6 @@ package dsim.check;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Lists;
 import dsim.check.HistorySearch.Result;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -104,8 +103,8 @@ final class OrderSearch {
                 answered.add(new Step(answered.size(), call, effect));
             } else if (call.mayWrite()) {
                 unanswered
-                        .computeIfAbsent(effect.written, any -> new LinkedHashMap<>())
-                        .computeIfAbsent(effect.sought, any -> new ArrayList<>())
+                        .computeIfAbsent(effect.written, _ -> new LinkedHashMap<>())
+                        .computeIfAbsent(effect.sought, _ -> new ArrayList<>())
                         .add(new Step(count++, call, effect));
             }
         }
@@ -124,7 +123,7 @@ final class OrderSearch {
         State state = new State(advance(0, new ArrayList<>(), 0, number(Optional.empty())), new BitSet());
         while (!state.progress.waiting.isEmpty()) {
             if (isNew(state)) {
-                Lists.reverse(moves(state)).forEach(untried::push);
+                moves(state).reversed().forEach(untried::push);
             }
             if (untried.isEmpty()) {
                 return Result.CONTRADICTORY;
@@ -141,7 +140,7 @@ final class OrderSearch {
      * unanswered calls.
      */
     private boolean isNew(State state) {
-        List<BitSet> earlier = visited.computeIfAbsent(state.progress, any -> new ArrayList<>(1));
+        List<BitSet> earlier = visited.computeIfAbsent(state.progress, _ -> new ArrayList<>(1));
         cost += state.progress.waiting.size();
         for (BitSet used : earlier) {
             cost++;
@@ -159,7 +158,7 @@ final class OrderSearch {
     /** The moves from a state, the most promising first. */
     private List<Move> moves(State state) {
         Progress now = state.progress;
-        Step first = now.waiting.get(0);
+        Step first = now.waiting.getFirst();
         List<Move> moves = new ArrayList<>();
         if (first.isPlainWrite() && first.index < now.hidden) {
             moves.add(new Move(state, first, now.value));
@@ -180,7 +179,7 @@ final class OrderSearch {
      */
     private List<Step> usefulWrites(State state) {
         ImmutableList<Step> waiting = state.progress.waiting;
-        Step first = waiting.get(0);
+        Step first = waiting.getFirst();
         boolean isAnyWanted = waiting.stream().anyMatch(step -> step.call.isMismatch());
         Deque<Integer> values = new ArrayDeque<>();
         waiting.forEach(step -> values.add(step.effect.sought));
@@ -209,7 +208,7 @@ final class OrderSearch {
 
     /** The unanswered calls that can write a value now, one for each effect. */
     private List<Step> unusedWrites(int value, State state) {
-        long deadline = state.progress.waiting.get(0).call.end();
+        long deadline = state.progress.waiting.getFirst().call.end();
         List<Step> unused = new ArrayList<>();
         for (List<Step> alike :
                 unanswered.getOrDefault(value, ImmutableMap.of()).values()) {
@@ -245,7 +244,8 @@ final class OrderSearch {
     private Progress advance(int begun, List<Step> waiting, int hidden, int value) {
         Predicate<Step> isExplained = step -> !step.call.mayWrite() && step.fits(value);
         waiting.removeIf(isExplained);
-        long deadline = waiting.isEmpty() ? Long.MAX_VALUE : waiting.get(0).call.end();
+        long deadline =
+                waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().call.end();
         int next = begun;
         for (; next < answered.size() && answered.get(next).call.begin() < deadline; next++) {
             Step step = answered.get(next);

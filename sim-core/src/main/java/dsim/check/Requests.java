@@ -50,7 +50,7 @@ public final class Requests implements TraceSink {
 
     /** Adds a request of the workload. Equal ones must be added in the order of their times. */
     public void plan(Duration at, Address node, Object message) {
-        planned.computeIfAbsent(new Delivery(node, message), first -> new ArrayDeque<>())
+        planned.computeIfAbsent(new Delivery(node, message), _ -> new ArrayDeque<>())
                 .add(add(at.toNanos(), node, message));
     }
 
@@ -150,9 +150,9 @@ public final class Requests implements TraceSink {
     public Condition allDone() {
         return Condition.reading(
                         this,
-                        any -> !all.isEmpty() && outcomes.count(Outcome.DONE) == all.size(),
+                        _ -> !all.isEmpty() && outcomes.count(Outcome.DONE) == all.size(),
                         Requests::explanation,
-                        any -> notDone().stream().findFirst().map(ClientRequest::node))
+                        _ -> notDone().stream().findFirst().map(ClientRequest::node))
                 .judging("request", all::size);
     }
 

@@ -88,7 +88,7 @@ abstract class SafetyCondition implements Condition, StateSink {
 
     @Override
     public final Address node() {
-        return nodes.isEmpty() ? TraceEvent.noNode() : nodes.get(0);
+        return nodes.isEmpty() ? TraceEvent.noNode() : nodes.getFirst();
     }
 
     @Override

@@ -70,13 +70,13 @@ final class SameOrder extends SafetyCondition {
         withRepetitions.ifPresent(all -> all.judge(now));
         if (now.event() instanceof Property.Delivered delivered) {
             count();
-            Sequence own = current.computeIfAbsent(now.process(), any -> new Sequence(sequences++));
+            Sequence own = current.computeIfAbsent(now.process(), _ -> new Sequence(sequences++));
             Message message = new Message(delivered.message(), own.counts.merge(delivered.message(), 1, Integer::sum));
             if (message.repetition > 1 && withRepetitions.isPresent()) {
                 return;
             }
             own.deliveries.put(message, new Delivery(own.deliveries.size(), now));
-            List<Sequence> others = byMessage.computeIfAbsent(message, any -> new ArrayList<>());
+            List<Sequence> others = byMessage.computeIfAbsent(message, _ -> new ArrayList<>());
             others.forEach(other -> compare(own, other, message));
             others.add(own);
         }

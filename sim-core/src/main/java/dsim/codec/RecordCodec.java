@@ -80,7 +80,7 @@ final class RecordCodec extends Schema {
         this.constructor = constructor;
         boolean isUnhashed = Unhashed.class.isAssignableFrom(type);
         this.hasherFactory = isUnhashed ? null : hasherFactory;
-        this.hasher = isUnhashed ? (state, value) -> state : null;
+        this.hasher = isUnhashed ? (state, _) -> state : null;
         this.variableComponents = components.stream()
                 .filter(each -> !each.schema().hasFixedSize())
                 .toArray(Component[]::new);
@@ -115,7 +115,7 @@ final class RecordCodec extends Schema {
             return constructor.create(values);
         } catch (Error e) {
             throw e;
-        } catch (Throwable refused) {
+        } catch (Throwable _) {
             return value;
         }
     }

@@ -29,7 +29,7 @@ final class ContactLog {
 
     void onConnecting(Channel channel) {
         outgoing.add(channel);
-        channel.closeFuture().addListener(closed -> outgoing.remove(channel));
+        channel.closeFuture().addListener(_ -> outgoing.remove(channel));
     }
 
     void onConnected(Address peer) {

@@ -28,7 +28,7 @@ final class ConversationLog {
     }
 
     void onRefused(Address peer) {
-        byPeer.computeIfPresent(peer, (same, known) -> known.stage() == Stage.CONNECTING ? null : known);
+        byPeer.computeIfPresent(peer, (_, known) -> known.stage() == Stage.CONNECTING ? null : known);
     }
 
     /** Keeps the first bytes that the codec is about to read. */
@@ -48,12 +48,12 @@ final class ConversationLog {
         if (connection.state == Connection.State.OPEN && connection.unreadSize() > 0) {
             byPeer.computeIfPresent(
                     connection.socket,
-                    (same, latest) -> latest.incomplete(connection.firstUnread(Conversation.BYTES_MAX)));
+                    (_, latest) -> latest.incomplete(connection.firstUnread(Conversation.BYTES_MAX)));
         }
     }
 
     void onClosed(Address peer) {
-        byPeer.computeIfPresent(peer, (same, known) -> known.closed());
+        byPeer.computeIfPresent(peer, (_, known) -> known.closed());
     }
 
     /** A caller that has stated its address gets a conversation under that address, because events use it too. */

@@ -27,7 +27,7 @@ final class DelayLine {
     private void releaseUpTo(long nanos) {
         while (!held.isEmpty() && held.element().dueNanos() <= nanos) {
             Held next = held.remove();
-            sockets.run(at -> next.release().run());
+            sockets.run(_ -> next.release().run());
         }
     }
 

@@ -26,7 +26,7 @@ final class ReservedPorts {
             sockets.put(node, socket);
             socket.setOption(StandardSocketOptions.SO_REUSEADDR, isStream)
                     .bind(new InetSocketAddress(node.address.host(), node.address.port()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             release(node); // if the port is still taken at the node's start, that start reports it
         }
     }

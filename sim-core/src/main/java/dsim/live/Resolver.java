@@ -69,7 +69,7 @@ final class Resolver {
                 ImmutableList<InetSocketAddress> found = lookUp(address);
                 loop.execute(() -> callback.accept(found));
             });
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             loop.execute(() -> callback.accept(ImmutableList.of()));
         }
     }
@@ -84,7 +84,7 @@ final class Resolver {
             return Arrays.stream(InetAddress.getAllByName(address.host()))
                     .map(each -> new InetSocketAddress(each, address.port()))
                     .collect(ImmutableList.toImmutableList());
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return ImmutableList.of();
         }
     }

@@ -177,7 +177,7 @@ final class Sockets implements IoDriver {
                     "cannot listen at " + at + ": unknown host '" + at.host() + "'",
                     new UnknownHostException(at.host()));
         }
-        return found.get(0);
+        return found.getFirst();
     }
 
     /** On the event loop, registering and binding are complete at once, so this method works there too. */
@@ -352,7 +352,7 @@ final class Sockets implements IoDriver {
     /** Makes the end of the current step flush a channel. */
     @SuppressWarnings("ReferenceEquality") // a channel is equal only to itself
     void flushLater(Channel channel) {
-        if (unflushed.isEmpty() || unflushed.get(unflushed.size() - 1) != channel) {
+        if (unflushed.isEmpty() || unflushed.getLast() != channel) {
             unflushed.add(channel);
         }
     }
@@ -555,7 +555,7 @@ final class Sockets implements IoDriver {
             while (!loop.submit(this::isAllSent).get() && nanos() < end) {
                 Thread.sleep(1);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (java.util.concurrent.ExecutionException e) {
             throw new AssertionError("checking for queued output", e);

@@ -65,7 +65,7 @@ final class StorageThread {
             if (!thread.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS)) {
                 thread.shutdownNow();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

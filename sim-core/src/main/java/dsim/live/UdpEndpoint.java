@@ -101,7 +101,7 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
 
     private void sendByName(Address to, byte[] datagram) {
         sockets.names.onUsed(to);
-        Lookup lookup = cached(lookups, to, key -> new Lookup());
+        Lookup lookup = cached(lookups, to, _ -> new Lookup());
         InetSocketAddress socket = lookup.socket;
         if (socket != null && sockets.nanos() < lookup.untilNanos) {
             send(to, socket, datagram);
@@ -116,7 +116,7 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
     }
 
     private void onResolved(Address to, Lookup lookup, List<InetSocketAddress> found) {
-        lookup.socket = found.isEmpty() ? null : found.get(0);
+        lookup.socket = found.isEmpty() ? null : found.getFirst();
         lookup.untilNanos = sockets.nanos() + LOOKUP_VALID_NANOS;
         List<byte[]> waiting = new ArrayList<>(lookup.waiting);
         lookup.waiting.clear();
@@ -124,7 +124,7 @@ final class UdpEndpoint extends SimpleChannelInboundHandler<DatagramPacket> {
             if (found.isEmpty()) {
                 sendFailed(to, DropReason.NO_SUCH_NODE);
             } else {
-                send(to, found.get(0), datagram);
+                send(to, found.getFirst(), datagram);
             }
         }
         channel().flush();

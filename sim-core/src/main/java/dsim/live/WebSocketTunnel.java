@@ -167,7 +167,7 @@ final class WebSocketTunnel extends ChannelDuplexHandler {
             return Optional.ofNullable(headers.get(name))
                     .map(DateFormatter::parseHttpDate)
                     .map(Date::toInstant);
-        } catch (IllegalArgumentException tooLong) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -38,12 +38,12 @@ class JudgedTest {
                         votes.remove(event.node());
                     }
                 },
-                any -> Set.copyOf(votes.values()).size() < 2,
-                any -> votes.size() + " votes");
+                _ -> Set.copyOf(votes.values()).size() < 2,
+                _ -> votes.size() + " votes");
     }
 
     private Condition unanimous() {
-        return uncounted().covering(NODES, vote -> true).judging("node", () -> votes.size() < 2 ? 0 : votes.size());
+        return uncounted().covering(NODES, _ -> true).judging("node", () -> votes.size() < 2 ? 0 : votes.size());
     }
 
     /** Each step takes a second: {@code a+} starts a node, {@code a-} crashes it, and {@code ax} is its vote. */
@@ -134,7 +134,7 @@ class JudgedTest {
 
     @Test
     void countsOnlyCoveredNodesThatItHasSeen() {
-        assertTrue(play(new Finally("finally", uncounted().covering(NODES, vote -> true)), "a+ b+ a- b-")
+        assertTrue(play(new Finally("finally", uncounted().covering(NODES, _ -> true)), "a+ b+ a- b-")
                 .isVacuous());
     }
 
@@ -146,7 +146,7 @@ class JudgedTest {
     @Test
     void doesNotHoldIfAFalseConditionCallsItselfVacuous() {
         Condition unanswered =
-                new ForwardingCondition(Condition.of(event -> {}, any -> false, any -> "no answer"), same -> same) {
+                new ForwardingCondition(Condition.of(_ -> {}, _ -> false, _ -> "no answer"), same -> same) {
                     @Override
                     public boolean isVacuous() {
                         return true;

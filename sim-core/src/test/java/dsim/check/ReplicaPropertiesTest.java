@@ -62,7 +62,7 @@ class ReplicaPropertiesTest {
 
     private static Collection<Report> last(List<Report> reports) {
         return reports.stream()
-                .collect(Collectors.toMap(Report::node, report -> report, (earlier, later) -> later))
+                .collect(Collectors.toMap(Report::node, report -> report, (_, later) -> later))
                 .values();
     }
 

@@ -33,7 +33,7 @@ class BusyHostIT {
 
         @Override
         public void onStart() {
-            IntStream.range(0, questions).forEach(any -> context.send(peer, Word.QUESTION));
+            IntStream.range(0, questions).forEach(_ -> context.send(peer, Word.QUESTION));
             context.setTimer(Word.TIMEOUT, Duration.ZERO);
         }
 

@@ -43,7 +43,7 @@ class HostNamesWarningIT {
                     .port();
             ActorFactory<Hello, Hello> greeter = context -> {
                 context.send(Address.of(receiver, port), new Hello());
-                return (from, message) -> host.stop();
+                return (_, _) -> host.stop();
             };
             host.assign("a", greeter, Duration.ZERO);
             host.run(Optional.of(Duration.ofMinutes(5)));

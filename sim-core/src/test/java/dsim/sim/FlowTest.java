@@ -146,7 +146,7 @@ final class FlowTest {
 
         double last(long seed) {
             run(seed);
-            return seconds.get(seconds.size() - 1);
+            return seconds.getLast();
         }
     }
 
@@ -337,7 +337,7 @@ final class FlowTest {
     void deliversTheFirstMessagesInOrderAndCountsTheRestAsDropped(Seed seed) {
         Rng random = new Rng(StreamKey.of(seed, "test"));
         List<Integer> sizes = IntStream.range(0, 60)
-                .mapToObj(i -> random.below(1 << random.below(17)))
+                .mapToObj(_ -> random.below(1 << random.below(17)))
                 .toList();
         Link link = Link.wan()
                 .withLoss(Loss.independent(random.below(3) / 10.0))

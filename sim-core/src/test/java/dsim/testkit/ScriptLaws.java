@@ -117,7 +117,7 @@ public final class ScriptLaws {
     }
 
     private Session session(String node, Address peer) {
-        return sessions.row(node).computeIfAbsent(peer, any -> new Session());
+        return sessions.row(node).computeIfAbsent(peer, _ -> new Session());
     }
 
     private void end(String node, Address peer) {

@@ -205,7 +205,7 @@ public final class SimulatedStage implements Stage {
         if (hasProgram) { // even a program that never starts gives all nodes their sockets
             plan.node(
                             CLIENT,
-                            context -> (from, message) -> {},
+                            _ -> (_, _) -> {},
                             new PayloadTransport(),
                             NodeClock.PERFECT,
                             client.isPresent() ? GAP : Duration.ofDays(1))

@@ -73,7 +73,7 @@ public final class Bitcoin implements AlgorithmProvider {
                         group -> BitcoinClient.factory(group.config()))
                 .summary("fetches a block from Bitcoin full nodes and can submit tampered versions of it")
                 // A client asks each peer once.
-                .tolerates((config, nodes) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER)
+                .tolerates((config, _) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER)
                         .withTimeout(Comparators.min(config.answerWithin(), config.headersWithin())))
                 .example("nodes: {peer: {run: bitcoin-peer, params: {network: regtest}},"
                         + " c: {run: bitcoin-client, params: {network: regtest, height: 151}}}")
@@ -87,7 +87,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .check(
                         "block-fetched",
                         "every started client has fetched its block. The check is never vacuous",
-                        run -> new Fetches())
+                        _ -> new Fetches())
                 .metric(FETCHES.metric(
                         "fetch.duration",
                         SECONDS,
@@ -98,7 +98,7 @@ public final class Bitcoin implements AlgorithmProvider {
                 .reportOfAggregates(
                         "bitcoin-block", run -> new ClientReport(run.groups(ClientConfig.class), run.of(FETCHES)))
                 .narrator(BitcoinNarration.SENTENCES)
-                .appearances(run -> new ChainAppearances())
+                .appearances(_ -> new ChainAppearances())
                 .command(
                         Command.LIVE,
                         "bitcoin",
@@ -133,17 +133,17 @@ public final class Bitcoin implements AlgorithmProvider {
                         "tampered-refused",
                         "no best chain contains a tampered block, and nodes reject each tampered block that lacks its proof of work."
                                 + " The check is vacuous if no tampered block reached a node",
-                        (run, shared) -> tampering(shared.of(SPREAD), false),
+                        (_, shared) -> tampering(shared.of(SPREAD), false),
                         Trait.INVARIANT)
                 .check(
                         "tampered-taken",
                         "some best chain contains a tampered block. The check is never vacuous",
-                        (run, shared) -> tampering(shared.of(SPREAD), true))
+                        (_, shared) -> tampering(shared.of(SPREAD), true))
                 .check(
                         "tips-agree",
                         "a block was accepted, and all best chains end with the same block."
                                 + " The check is vacuous if fewer than two running nodes have links",
-                        (run, shared) -> tipsAgree(shared.of(SPREAD)))
+                        (_, shared) -> tipsAgree(shared.of(SPREAD)))
                 .metric(spread("blocks.relayed", "blocks accepted as new tip from another node", BlockSpread::relayed))
                 .metric(spread(
                         "hops", "longest path of a block, from the first node that accepted it", BlockSpread::hopsMax))
@@ -190,9 +190,9 @@ public final class Bitcoin implements AlgorithmProvider {
     private static Condition tampering(BlockSpread spread, boolean isTaken) {
         return Condition.reading(
                         spread,
-                        any -> isTaken ? !spread.tampered().isEmpty() : spread.isTamperingRefused(),
+                        _ -> isTaken ? !spread.tampered().isEmpty() : spread.isTamperingRefused(),
                         BlockSpread::tamperedText,
-                        any -> Optional.empty())
+                        _ -> Optional.empty())
                 .judging("tampered block", spread::tamperedArrivals)
                 .advising("Make sure that a tampered block reaches a running node");
     }
@@ -200,9 +200,9 @@ public final class Bitcoin implements AlgorithmProvider {
     private static Condition tipsAgree(BlockSpread spread) {
         return Condition.reading(
                         spread,
-                        any -> spread.hasAccepted() && spread.tipCount() == 1,
+                        _ -> spread.hasAccepted() && spread.tipCount() == 1,
                         BlockSpread::tipText,
-                        any -> Optional.empty())
+                        _ -> Optional.empty())
                 .judging("node", () -> spread.nodes() < 2 ? 0 : spread.nodes())
                 .advising("Add a node, so that at least two are running");
     }

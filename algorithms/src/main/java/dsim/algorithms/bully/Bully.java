@@ -77,7 +77,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                         group -> BullyElection.factory(
                                 Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election: the highest live node leads (Garcia-Molina 1982)")
-                .tolerates((config, nodes) -> ElectionDescription.tolerance(
+                .tolerates((config, _) -> ElectionDescription.tolerance(
                         config.probeEvery().isPresent(), config.options().electOnStart()))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")
@@ -94,7 +94,7 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
                 .metric(ElectionDescription.firstElection(BullyMessage.class, BullyMessage.PROBES))
                 .report("unnoticed-crash", run -> new StuckElection(run, Config::probeEvery))
                 .observedTheory(BullyTheory::of)
-                .appearances(run -> new BullyReasons(
+                .appearances(_ -> new BullyReasons(
                         new ElectionAppearances(), BullyMessage.COUNTED, BullyElection.Timer.COORDINATOR_TIMEOUT))
                 .narrator(() -> new ElectionNarration(BullyMessage.COUNTED)
                         .withAnswerTimeout(BullyElection.Timer.ANSWER_TIMEOUT))
@@ -114,6 +114,6 @@ public final class Bully implements AlgorithmProvider, MeasuredElection {
     @Override
     public ImmutableList<Contender> underLoss() {
         // The winner asks all higher nodes at once.
-        return Contender.withTimeouts(closedForms().algorithm(), "bully", live -> 1);
+        return Contender.withTimeouts(closedForms().algorithm(), "bully", _ -> 1);
     }
 }

@@ -40,7 +40,7 @@ public final class BullyTheory {
             new ClosedForm("n", n -> coordinatorCrashed(n, n - 1).total().all()),
             new ClosedForm("n(2n − 1)/6 + n − 1", BullyTheory::coordinatorCrashedMean),
             new ClosedForm("n² − n", n -> coordinatorCrashed(n, 1).total().all()),
-            (n, starters, placements) -> elections(n, starters));
+            (n, starters, _) -> elections(n, starters));
 
     private static final Situation CRASHED =
             new Situation("highest node crashed", "d² + n − 1, d nodes above the starter", Role.POPULATION);

@@ -53,15 +53,14 @@ public final class ChangRoberts implements AlgorithmProvider, MeasuredElection {
                         group -> ChangRobertsElection.factory(
                                 Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election on a fault-free ring: only the highest id gets round (Chang, Roberts 1979)")
-                .tolerates((config, nodes) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK))
+                .tolerates((_, _) -> Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK))
                 .assumes("no message is lost and no node crashes")
                 .revision(2, "a node that starts late is not the initial leader")
                 .revision(3, "nodes that start less than a second apart are not late")
                 .include(ElectionDescription.revisedCount(4))
                 .include(ElectionDescription.among(
                         ChangRobertsMessage.class, new ChangRobertsMessage.StartElection(), Config::options))
-                .include(
-                        ElectionDescription.of(config -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
+                .include(ElectionDescription.of(_ -> Duration.ZERO, ChangRobertsMessage.COUNTED, ImmutableMap.of()))
                 .metric(ElectionDescription.firstElection(ChangRobertsMessage.class, ImmutableMap.of()))
                 .observedTheory(ChangRobertsTheory::of)
                 .appearances(ElectionAppearances::onRing)

@@ -50,8 +50,8 @@ public final class ChangRobertsElection implements Actor<ChangRobertsMessage, Vo
         this.config = config;
         this.context = context;
         this.leader = new KnownLeader(self, context);
-        this.strangers = new Strangers(electorate, context, stranger -> {});
-        this.next = electorate.successors(self).get(0).address();
+        this.strangers = new Strangers(electorate, context, _ -> {});
+        this.next = electorate.successors(self).getFirst().address();
     }
 
     /** Creates the nodes of a ring. Refuses addresses that are not part of it. */

@@ -70,24 +70,24 @@ public final class ElectionDescription {
                         "lower-never-leads",
                         "no node follows a leader that it would beat in an election."
                                 + " The check is vacuous if no node follows a leader",
-                        run -> ElectionChecks.lowerNeverLeads(),
+                        _ -> ElectionChecks.lowerNeverLeads(),
                         Trait.INVARIANT)
                 .check(
                         "election-restarted",
                         "an election timed out and was repeated. The check is never vacuous",
-                        run -> ElectionChecks.electionRestarted())
+                        _ -> ElectionChecks.electionRestarted())
                 .check(
                         "two-leaders",
                         "two live nodes lead at once. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.leadersAtLeast(2, shared.of(Leadership.OF_RUN)),
+                        (_, shared) -> ElectionChecks.leadersAtLeast(2, shared.of(Leadership.OF_RUN)),
                         Trait.TEMPORARY)
                 .check(
                         "has-leader",
                         "a live node leads, whether or not the others know it. The check is never vacuous",
-                        (run, shared) -> ElectionChecks.leadersAtLeast(1, shared.of(Leadership.OF_RUN)),
+                        (_, shared) -> ElectionChecks.leadersAtLeast(1, shared.of(Leadership.OF_RUN)),
                         Trait.GIVES_WAY)
                 .localResult(LeaderResult::new)
-                .appearances(run -> new ElectionAppearances())
+                .appearances(_ -> new ElectionAppearances())
                 .reportOfAggregates("elections", run -> new ElectionTable(run, counted, others))
                 .metric(
                         "election.messages",

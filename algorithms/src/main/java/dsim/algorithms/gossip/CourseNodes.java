@@ -45,13 +45,13 @@ final class CourseNodes {
         return AlgorithmDefinition.named("gossip-lab-seed", LabSeed.Config.class, LabMessage.class, LabSeed::new)
                 .summary("a gossip seed for peers of published programs")
                 // A seed keeps its list in memory only.
-                .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
+                .tolerates((_, _) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .localResult(GossipResult::new)
                 .revision(2, JSON_CORRECTION)
                 .revision(3, PORT_CORRECTION)
                 .revision(4, "a peer is not left waiting after an UPDATE, or for votes that never come")
                 .transport(config -> self -> new LabCodec(config.dialect(), self, config.lowersDegrees()))
-                .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
+                .deadlines(_ -> Deadlines.DEFAULT.withLinger(LINGER))
                 .server()
                 .appearances(GossipAppearances::new)
                 .narrator(LabNarration.SENTENCES)
@@ -59,7 +59,7 @@ final class CourseNodes {
                         Command.LIVE,
                         "gossip-seed",
                         "runs a seed of a gossip network, also for published programs",
-                        mode -> mode.scenario(none -> "nodes: {seed: {run: gossip-lab-seed}}")
+                        mode -> mode.scenario(_ -> "nodes: {seed: {run: gossip-lab-seed}}")
                                 .byDefault("lowers-degrees", "true")
                                 .servingIpv4Peers()
                                 .observer(request ->
@@ -75,15 +75,15 @@ final class CourseNodes {
                 .revision(2, JSON_CORRECTION)
                 .revision(3, LIST_CORRECTION)
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, census: {run: gossip-lab-census}}")
-                .transport(config -> self -> new LabCodec(Dialect.DEGREES, self))
-                .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
+                .transport(_ -> self -> new LabCodec(Dialect.DEGREES, self))
+                .deadlines(_ -> Deadlines.DEFAULT.withLinger(LINGER))
                 .build();
     }
 
     static Algorithm<?, ?, ?> peer() {
         return AlgorithmDefinition.named("gossip-lab-peer", LabPeer.Config.class, LabMessage.class, LabPeer::new)
                 .summary("a gossip peer for networks of published programs")
-                .tolerates((config, nodes) -> config.detection().tolerance())
+                .tolerates((config, _) -> config.detection().tolerance())
                 .localResult(GossipResult::new)
                 .revision(2, JSON_CORRECTION)
                 .revision(3, "a neighbour that answers before the next request is alive")
@@ -114,7 +114,7 @@ final class CourseNodes {
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")
                 .example("nodes: {seed: {run: gossip-lab-seed, count: 3}, p: {run: gossip-lab-peer, count: 7}}")
                 .transport(config -> self -> new LabCodec(config.dialect(), self))
-                .deadlines(config -> Deadlines.DEFAULT.withLinger(LINGER))
+                .deadlines(_ -> Deadlines.DEFAULT.withLinger(LINGER))
                 .action("say", "makes a peer originate one more message", new Say(new Form(Dialect.HANDOUT, "")))
                 .include(GossipMetrics.ofNetworks(
                         LabPeer.Config.class, LabPeer.Config::detection, LabPeer.Config::workload))

@@ -48,7 +48,7 @@ public final class Gossip implements AlgorithmProvider {
                         (group, context) -> new GossipSeed(group.config(), context))
                 .summary("a seed of the gossip network: registers peers, returns peer lists, removes dead peers")
                 // A seed keeps its list in memory only.
-                .tolerates((config, nodes) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
+                .tolerates((_, _) -> Tolerance.ALL.withDownAtOnce(0, Duration.ZERO))
                 .transport(config -> transport(config.transport()))
                 .server()
                 .appearances(GossipAppearances::new)
@@ -64,7 +64,7 @@ public final class Gossip implements AlgorithmProvider {
                         GossipMessage.class,
                         (group, context) -> new GossipPeer(group.config(), context))
                 .summary("a peer of the gossip network: joins, spreads messages, detects dead neighbours")
-                .tolerates((config, nodes) -> config.detection().tolerance())
+                .tolerates((config, _) -> config.detection().tolerance())
                 .assumes("reports to the seeds arrive: they are not repeated")
                 .assumes("live neighbours can reach each other: one that does not answer in time is declared dead")
                 .assumes("seeds do not restart while peers join: they forget the earlier ones")

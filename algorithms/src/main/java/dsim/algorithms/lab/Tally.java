@@ -32,7 +32,7 @@ public final class Tally implements NodeResult {
 
     /** Counts the observations of a type. The count reads {@code has VERB 4 NOUNs}. */
     public Tally counts(Class<?> observation, String verb, String noun) {
-        return sums(observation, verb, noun, seen -> 1);
+        return sums(observation, verb, noun, _ -> 1);
     }
 
     /** Like {@link #counts}, but each observation adds its own amount. */
@@ -42,7 +42,7 @@ public final class Tally implements NodeResult {
 
     /** Like {@link #counts}, but counts the messages of a type that the node sends. */
     public Tally countsSent(Class<?> message, String verb, String noun) {
-        return when(TraceEvent.Kind.SEND, message, sent -> add(verb, noun, 1));
+        return when(TraceEvent.Kind.SEND, message, _ -> add(verb, noun, 1));
     }
 
     private <S> Tally when(TraceEvent.Kind kind, Class<S> subject, Consumer<S> action) {

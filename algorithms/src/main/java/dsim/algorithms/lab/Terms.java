@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public interface Terms {
     /** The terms of a run that belongs to no such lab. */
-    Terms USUAL = event -> Optional.empty();
+    Terms USUAL = _ -> Optional.empty();
 
     /**
      * Reads the next event, and returns the steps that it completes, without full stops. An empty list leaves the event

@@ -212,25 +212,25 @@ final class PickleMachine {
     }
 
     private int bottom() {
-        return marks.isEmpty() ? 0 : marks.get(marks.size() - 1);
+        return marks.isEmpty() ? 0 : marks.getLast();
     }
 
     private Part top() throws MalformedMessageException {
         if (stack.size() <= bottom()) {
             throw refusal("a value is missing");
         }
-        return stack.get(stack.size() - 1);
+        return stack.getLast();
     }
 
     private Part pop() throws MalformedMessageException {
         Part top = top();
-        stack.remove(stack.size() - 1);
+        stack.removeLast();
         return top;
     }
 
     private void drop() throws MalformedMessageException {
         if (!marks.isEmpty() && stack.size() == bottom()) {
-            marks.remove(/* index */ marks.size() - 1);
+            marks.removeLast();
         } else {
             pop();
         }
@@ -247,7 +247,7 @@ final class PickleMachine {
         if (marks.isEmpty()) {
             throw refusal("a mark is missing");
         }
-        return cut(marks.remove(/* index */ marks.size() - 1));
+        return cut(marks.removeLast());
     }
 
     private List<Part> cut(int from) {

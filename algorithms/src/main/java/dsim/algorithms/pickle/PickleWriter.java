@@ -202,7 +202,7 @@ public final class PickleWriter {
     private void list(Sequence list) {
         int size = list.items().size();
         if (size == 1) {
-            save(list.items().get(0));
+            save(list.items().getFirst());
             put(Opcode.APPEND);
             return;
         }
@@ -219,7 +219,7 @@ public final class PickleWriter {
                 new ArrayList<>(dict.entries().entrySet());
         int size = entries.size();
         if (size == 1) {
-            save(entries.get(0));
+            save(entries.getFirst());
             put(Opcode.SETITEM);
             return;
         }
@@ -253,7 +253,7 @@ public final class PickleWriter {
         } else {
             putCount(Opcode.BINPUT, Opcode.LONG_BINPUT, memoized);
         }
-        memos.computeIfAbsent(value, equal -> new ArrayList<>(1)).add(new Memo(value, memoized++));
+        memos.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(new Memo(value, memoized++));
     }
 
     // ---- bytes

@@ -2,7 +2,6 @@ package dsim.algorithms.pickle;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import dsim.actor.ByteString;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +36,7 @@ final class StandardClasses {
      */
     static Pickled instance(Pickled.Global type, ImmutableList<Pickled> arguments, Pickled state, boolean isCall) {
         String name = fullName(type);
-        Pickled first = arguments.isEmpty() ? Pickled.none() : arguments.get(0);
+        Pickled first = arguments.isEmpty() ? Pickled.none() : arguments.getFirst();
         if (name.equals("_codecs.encode") && first instanceof Pickled.Text text) {
             return new Pickled.Bytes(ByteString.of(text.value().getBytes(StandardCharsets.ISO_8859_1)));
         } else if ((name.equals("bytes") || name.equals("bytearray")) && arguments.size() <= 1) {
@@ -90,7 +89,7 @@ final class StandardClasses {
 
     /** The items are sorted, so that equal sets have the same text in all processes. */
     private static Optional<String> set(String name, List<Pickled> arguments) {
-        if (arguments.size() != 1 || !(arguments.get(0) instanceof Pickled.Sequence list)) {
+        if (arguments.size() != 1 || !(arguments.getFirst() instanceof Pickled.Sequence list)) {
             return Optional.empty();
         } else if (list.items().isEmpty()) {
             return Optional.of(name + "()");
@@ -116,7 +115,7 @@ final class StandardClasses {
     private static Optional<String> dateOrTime(Pickled.Instance object) {
         List<Integer> widths = Objects.requireNonNull(WIDTHS.get(fullName(object.type())));
         if (object.arguments().isEmpty()
-                || !(object.arguments().get(0) instanceof Pickled.Bytes packed)
+                || !(object.arguments().getFirst() instanceof Pickled.Bytes packed)
                 || packed.value().size()
                         != widths.stream().mapToInt(width -> width).sum()) {
             return Optional.empty();
@@ -133,8 +132,8 @@ final class StandardClasses {
             parts.add(new BigInteger(1, Arrays.copyOfRange(bytes, at, at + width)).toString());
             at += width;
         }
-        while (parts.size() > widths.size() - 2 && "0".equals(Iterables.getLast(parts))) {
-            parts.remove(parts.size() - 1); // Python leaves out microseconds and seconds that are zero
+        while (parts.size() > widths.size() - 2 && "0".equals(parts.getLast())) {
+            parts.removeLast(); // Python leaves out microseconds and seconds that are zero
         }
         object.arguments().stream().skip(1).forEach(zone -> parts.add("tzinfo=" + PythonText.repr(zone)));
         if (isFolded) {

@@ -40,9 +40,9 @@ public final class PriceFeed implements AlgorithmProvider {
                 .serve(
                         "pricefeed",
                         "Publishes exchange rates by UDP to its subscribers",
-                        mode -> mode.port(config -> PORT)
+                        mode -> mode.port(_ -> PORT)
                                 .byDefault("repeat", "true")
-                                .scenario(none -> "nodes: {feed: {run: pricefeed}}"))
+                                .scenario(_ -> "nodes: {feed: {run: pricefeed}}"))
                 .build());
     }
 }

@@ -80,9 +80,9 @@ final class CurrentLeader implements RoleTracker, StateSink {
     Condition exists() {
         return Condition.reading(
                         this,
-                        any -> leaders.size() == 1 && !isLeaderless(),
+                        _ -> leaders.size() == 1 && !isLeaderless(),
                         CurrentLeader::explanation,
-                        any -> Optional.empty())
+                        _ -> Optional.empty())
                 .involving(this::holders)
                 .judging("leader", leaders::size);
     }

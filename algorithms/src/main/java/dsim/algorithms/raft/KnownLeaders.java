@@ -26,7 +26,7 @@ final class KnownLeaders implements Metric {
     private final AgreementShare share = new AgreementShare(() -> !running.isEmpty(), this::isAgreed);
 
     KnownLeaders(List<Address> nodes) {
-        views = Maps.toMap(nodes, node -> new LeaderView());
+        views = Maps.toMap(nodes, _ -> new LeaderView());
     }
 
     @Override
@@ -57,7 +57,8 @@ final class KnownLeaders implements Metric {
                 .map(node -> node.getValue().leader())
                 .distinct()
                 .toList();
-        return followed.size() == 1 && followed.get(0).filter(running::contains).isPresent();
+        return followed.size() == 1
+                && followed.getFirst().filter(running::contains).isPresent();
     }
 
     @Override

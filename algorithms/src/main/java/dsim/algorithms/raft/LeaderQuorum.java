@@ -83,7 +83,7 @@ final class LeaderQuorum implements Condition {
     @Override
     public Address node() {
         ImmutableList<Address> leaders = leader.holders();
-        return leaders.isEmpty() ? TraceEvent.noNode() : leaders.get(0);
+        return leaders.isEmpty() ? TraceEvent.noNode() : leaders.getFirst();
     }
 
     @Override

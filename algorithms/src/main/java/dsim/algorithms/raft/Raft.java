@@ -62,7 +62,7 @@ public final class Raft implements AlgorithmProvider {
                         (run, connected) -> 2 * connected.size() > run.nodes().size()))
                 .revision(2, "a deposed or paused leader does not count as the leader", "has-leader")
                 .revision(3, "a fault of the role leader spares deposed leaders")
-                .transport(config -> DATAGRAMS)
+                .transport(_ -> DATAGRAMS)
                 .action(
                         "append",
                         "appends a command to the log",
@@ -85,7 +85,7 @@ public final class Raft implements AlgorithmProvider {
                 .check(
                         "has-leader",
                         "the leader of the highest term is running. The check is never vacuous",
-                        (run, shared) -> shared.of(LEADER).exists())
+                        (_, shared) -> shared.of(LEADER).exists())
                 .check(
                         "has-quorum",
                         "a majority of the nodes, including the leader itself, has answered the leader within the longest election timeout."
@@ -94,7 +94,7 @@ public final class Raft implements AlgorithmProvider {
                 .check(
                         "one-leader-per-term",
                         "no two nodes lead in the same term. The check is vacuous if no term had a leader",
-                        run -> RaftChecks.oneLeaderPerTerm(),
+                        _ -> RaftChecks.oneLeaderPerTerm(),
                         Trait.INVARIANT)
                 .check(
                         "logs-agree",
@@ -106,9 +106,7 @@ public final class Raft implements AlgorithmProvider {
                 .appearances(RaftAppearances::new)
                 .narrator(() -> new RemoteLeaders(new Sentences()
                         .on(BecameLeader.class, (node, leader) -> node + " leads term " + leader.term())
-                        .on(
-                                RaftObservation.Refused.class,
-                                (node, refused) -> node + " refuses a request: it knows no leader")
+                        .on(RaftObservation.Refused.class, (node, _) -> node + " refuses a request: it knows no leader")
                         .on(
                                 Operation.Write.class,
                                 (node, write) -> node + " begins request " + write.id() + ": put " + write.key() + " = "

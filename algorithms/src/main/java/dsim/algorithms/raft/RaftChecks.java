@@ -28,7 +28,7 @@ final class RaftChecks {
                             if (!(event.subject() instanceof BecameLeader leader)) {
                                 return Optional.empty();
                             }
-                            TraceEvent first = leaders.computeIfAbsent(leader.term(), term -> event.copy());
+                            TraceEvent first = leaders.computeIfAbsent(leader.term(), _ -> event.copy());
                             if (first.node().equals(event.node())) {
                                 return Optional.empty();
                             }
@@ -57,7 +57,7 @@ final class RaftChecks {
                             if (!(event.subject() instanceof Committed entry)) {
                                 return Optional.empty();
                             }
-                            TraceEvent first = firstCommits.computeIfAbsent(entry.index(), any -> event.copy());
+                            TraceEvent first = firstCommits.computeIfAbsent(entry.index(), _ -> event.copy());
                             if (!first.node().equals(event.node())) {
                                 compared.add(entry.index());
                             }

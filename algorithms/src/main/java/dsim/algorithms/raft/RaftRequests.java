@@ -34,7 +34,7 @@ final class RaftRequests implements RequestTracker {
             committed = entry.index();
             List<ClientRequest> equal = uncommitted.get(entry.command());
             if (!equal.isEmpty()) {
-                requests.complete(equal.remove(equal.size() - 1));
+                requests.complete(equal.removeLast());
             }
         }
     }

@@ -65,7 +65,7 @@ public final class Ring implements AlgorithmProvider, MeasuredElection {
                         group -> RingElection.factory(
                                 Electorate.of(group.config().options(), group), group.config()))
                 .summary("leader election: one lap collects the live nodes, a second announces the highest (textbooks)")
-                .tolerates((config, nodes) -> ElectionDescription.tolerance(
+                .tolerates((config, _) -> ElectionDescription.tolerance(
                         config.probeEvery().isPresent(), config.options().electOnStart()))
                 .assumes(
                         "answers arrive within answer-within; if several messages in a row are late or lost, two nodes may lead for a while")

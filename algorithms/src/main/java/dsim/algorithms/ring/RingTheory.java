@@ -45,7 +45,7 @@ public final class RingTheory {
             ONE_CRASHED,
             ONE_CRASHED,
             ONE_CRASHED,
-            (n, starters, placements) -> elections(n, starters));
+            (n, starters, _) -> elections(n, starters));
 
     private static final Situation CRASHED =
             new Situation("highest node crashed", ONE_CRASHED.formula(), Role.POPULATION);

@@ -91,7 +91,7 @@ public final class BitTorrent implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> tracker() {
         return AlgorithmDefinition.named("torrent-tracker", TrackerConfig.class, TorrentMessage.class, Tracker::new)
                 .summary("BitTorrent tracker: gives peers the addresses of others")
-                .transport(any -> TRANSPORT)
+                .transport(_ -> TRANSPORT)
                 .server()
                 .narrator(() -> BitTorrent::refusal)
                 .appearances(run -> event ->
@@ -102,9 +102,9 @@ public final class BitTorrent implements AlgorithmProvider {
                 .serve(
                         "tracker",
                         "runs a BitTorrent tracker",
-                        mode -> mode.port(config -> 6969)
+                        mode -> mode.port(_ -> 6969)
                                 .byDefault("keep-for", "15min")
-                                .observer(request -> new ServerLog<>(
+                                .observer(_ -> new ServerLog<>(
                                         TraceEvent.Kind.DELIVER, TrackerMessage.class, BitTorrent::requestInWords)))
                 .localResult(() -> new Tally().countsSent(TrackerMessage.Peers.class, "sent its list", "time"))
                 .build();
@@ -126,7 +126,7 @@ public final class BitTorrent implements AlgorithmProvider {
                 .summary("BitTorrent peer: downloads a file from other peers and uploads to them")
                 .example("nodes: {tracker: {run: torrent-tracker}, seed: {run: torrent-peer, params: {seed: true}},"
                         + " p: {run: torrent-peer, count: 10}}")
-                .transport(any -> TRANSPORT)
+                .transport(_ -> TRANSPORT)
                 .storage(config -> new MemoryStorage(config.content().torrent(), config.seed()))
                 .assumes("a seed stays until every piece has spread")
                 .localResult(DownloadResult::new)
@@ -160,8 +160,7 @@ public final class BitTorrent implements AlgorithmProvider {
         return AlgorithmDefinition.named(
                         "file-transfer", FileTransfer.Config.class, TorrentMessage.class, FileTransfer::new)
                 .summary("client-server: every client downloads a file from one server")
-                .tolerates(
-                        (config, nodes) -> Tolerance.of(PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER, CLOCK))
+                .tolerates((_, _) -> Tolerance.of(PAUSE, CUT, PARTITION, LOSS, SLOW, DUPLICATE, REORDER, CLOCK))
                 .example("nodes: {server: {run: file-transfer}, client: {run: file-transfer, count: 10}}")
                 .transport(config ->
                         byPieceLength.computeIfAbsent(config.content().torrent().pieceLength(), FileTransport::new))
@@ -231,7 +230,7 @@ public final class BitTorrent implements AlgorithmProvider {
                         "swarm.downloading",
                         "swarm.seeding")
                 .narrator(DistributionNarration::new)
-                .report("race", run -> new RaceChart())
+                .report("race", _ -> new RaceChart())
                 .reportOfAggregates("speedup", run -> new Speedup(run, run.of(DOWNLOADS)))
                 .reportOfAggregates(
                         nodes,

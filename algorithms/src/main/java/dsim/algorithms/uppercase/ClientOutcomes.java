@@ -65,7 +65,7 @@ final class ClientOutcomes implements ReportObserver {
                         outcome + " after " + Numbers.seconds(Numbers.inSeconds(event.timeNanos() - since)) + detail;
                 Outcome shared =
                         new Outcome(group.config().transport().toString(), words, event.subject() instanceof Answered);
-                clients.computeIfAbsent(shared, first -> new LinkedHashSet<>())
+                clients.computeIfAbsent(shared, _ -> new LinkedHashSet<>())
                         .add(event.node().host());
             }
         }

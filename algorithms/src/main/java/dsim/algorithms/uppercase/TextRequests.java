@@ -29,15 +29,16 @@ final class TextRequests implements RequestTracker {
                         event.node(),
                         requests.begin(event, "a text for " + asked.server().name()));
             case Answered _ when request != null -> requests.complete(request);
-            case Failed failed
-            when request != null -> {
-                if (failed.reason().contains(DisconnectReason.REFUSED.description())) {
-                    requests.refuse(request, failed.explanation());
-                } else {
-                    requests.leaveUnanswered(request, failed.explanation());
-                }
-            }
+            case Failed failed when request != null -> onFailed(request, failed, requests);
             case Answered _, Failed _, Cut _ -> {} // they end no request
+        }
+    }
+
+    private static void onFailed(ClientRequest request, Failed failed, Requests requests) {
+        if (failed.reason().contains(DisconnectReason.REFUSED.description())) {
+            requests.refuse(request, failed.explanation());
+        } else {
+            requests.leaveUnanswered(request, failed.explanation());
         }
     }
 }

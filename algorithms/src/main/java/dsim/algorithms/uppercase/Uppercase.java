@@ -81,7 +81,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .serve(
                         "uppercase",
                         "Answers each text in capitals",
-                        mode -> mode.port(config -> PORT).observer(request -> new ReceivedTexts()))
+                        mode -> mode.port(_ -> PORT).observer(_ -> new ReceivedTexts()))
                 .localResult(ServerResult::new)
                 .build();
     }
@@ -89,7 +89,7 @@ public final class Uppercase implements AlgorithmProvider {
     private static Algorithm<?, ?, ?> client() {
         return Algorithm.named("uppercase-client", ClientConfig.class, Text.class, UppercaseClient::new)
                 .summary("sends a text to a server and waits for it in capitals")
-                .tolerates((config, nodes) ->
+                .tolerates((config, _) ->
                         Tolerance.of(PAUSE, SLOW, DUPLICATE, REORDER, CLOCK).withTimeout(config.answerWithin()))
                 .example("nodes: {server: {run: uppercase-server}, client: {run: uppercase-client}}")
                 .transport(config -> config.transport().transport())
@@ -104,7 +104,7 @@ public final class Uppercase implements AlgorithmProvider {
                 .check(
                         "answered",
                         "every client that has asked has received an answer. The check is never vacuous",
-                        run -> new Answers())
+                        _ -> new Answers())
                 .narrator(SENTENCES)
                 .live(
                         "uppercase",

@@ -21,7 +21,7 @@ class RemoteLeadersTest {
     @ParameterizedTest
     @CsvSource({"false, 1000, 1", "false, 10, 0", "true, 1000, 0"})
     void tellsOnceOfAFollowerThatCannotCatchUp(boolean isLeaderLocal, int acceptsEvery, int expected) {
-        RemoteLeaders narration = new RemoteLeaders(event -> Optional.empty());
+        RemoteLeaders narration = new RemoteLeaders(_ -> Optional.empty());
         List<String> sentences = new ArrayList<>();
         TraceDispatcher events = new TraceDispatcher(
                 ImmutableList.of(event -> narration.apply(event).ifPresent(sentences::add)));

@@ -1,6 +1,5 @@
 package dsim.reports.chart;
 
-import com.google.common.primitives.Doubles;
 import dsim.document.BoxDiagram;
 import dsim.document.BoxDiagram.Box;
 import dsim.document.BoxDiagram.Link;
@@ -133,7 +132,7 @@ final class BoxPainter {
     /** The x at which an arrow aims. In a flat box, it is near the other end, so that the arrow is not flat too. */
     private static double nearest(Box box, double x) {
         double room = StrictMath.max(0, halfWidth(box) - 2 * halfHeight(box));
-        return Doubles.constrainToRange(x, box.x() - room, box.x() + room);
+        return Math.clamp(x, box.x() - room, box.x() + room);
     }
 
     /** The distance from the point at which an arrow aims to the frame, in a direction of length 1. */

@@ -38,7 +38,7 @@ final class Legend {
                 rows.add(new ArrayList<>());
                 used = 0;
             }
-            rows.get(rows.size() - 1).add(i);
+            rows.getLast().add(i);
             used += width(i);
         }
     }
@@ -52,7 +52,7 @@ final class Legend {
     }
 
     private double height(List<Integer> row) {
-        return names.get(row.get(0)).size() * ROW;
+        return names.get(row.getFirst()).size() * ROW;
     }
 
     void draw(Svg svg, double top, Symbol symbol) {

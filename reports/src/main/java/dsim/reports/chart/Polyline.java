@@ -1,6 +1,5 @@
 package dsim.reports.chart;
 
-import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,13 +27,13 @@ final class Polyline {
     void add(double x, double y) {
         Point next = new Point(x, y);
         if (points.size() > 1 && isPassing(next)) {
-            points.remove(points.size() - 1);
+            points.removeLast();
         } else {
             leastSlope = Double.NEGATIVE_INFINITY;
             mostSlope = Double.POSITIVE_INFINITY;
         }
         if (!points.isEmpty()) {
-            Point from = points.get(points.size() - 1);
+            Point from = points.getLast();
             leastSlope = StrictMath.max(leastSlope, slope(from, x, y - TOLERANCE));
             mostSlope = StrictMath.min(mostSlope, slope(from, x, y + TOLERANCE));
         }
@@ -62,7 +61,7 @@ final class Polyline {
 
     /** A path along this line and back along another one. */
     String around(Polyline back) {
-        return path() + path("L", Lists.reverse(back.points)) + "Z";
+        return path() + path("L", back.points.reversed()) + "Z";
     }
 
     private static String path(String start, List<Point> points) {

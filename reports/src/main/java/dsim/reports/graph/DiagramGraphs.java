@@ -17,7 +17,7 @@ public final class DiagramGraphs {
 
     /** All nodes and links. */
     public static Graph<String, DefaultEdge> whole(GraphDiagram diagram) {
-        return of(diagram, node -> true);
+        return of(diagram, _ -> true);
     }
 
     /** The graph without dead nodes and their links. */

@@ -23,7 +23,7 @@ final class Dimacs {
         importer.addEdgeConsumer(edge -> graph.edge(lines.getLineNumber(), edge.getFirst(), edge.getSecond()));
         try {
             importer.importInput(lines);
-        } catch (ImportException e) {
+        } catch (ImportException _) {
             throw new TableException(
                     lines.getLineNumber(), "expected a line such as 'p edge 5 4', and then edges such as 'e 1 2'");
         }

@@ -55,7 +55,7 @@ final class HostsWithPorts {
     }
 
     private static PythonValue entry(PythonValue pair) {
-        return THIS_MACHINE.contains(pair.items().get(0).word()) ? withJoinedItems(pair) : pair;
+        return THIS_MACHINE.contains(pair.items().getFirst().word()) ? withJoinedItems(pair) : pair;
     }
 
     /** Whether a port follows the value at an index, perhaps after the word "port". */

@@ -30,7 +30,7 @@ final class Metis {
         try {
             read(text, new DegreeCounter());
             return true;
-        } catch (TableException e) {
+        } catch (TableException _) {
             return false;
         }
     }
@@ -59,7 +59,7 @@ final class Metis {
                     }
                 }
             }
-        } catch (TableException e) {
+        } catch (TableException _) {
             // the lines before the damage decide
         }
         return mutual >= MUTUAL_MIN && 10L * mutual >= 9L * downwards;

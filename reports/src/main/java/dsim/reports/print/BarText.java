@@ -90,7 +90,7 @@ final class BarText {
                 rows.stream().mapToInt(row -> row.label().length()).max().orElse(0);
         double highest =
                 rows.stream().mapToDouble(row -> row.number().value()).max().orElse(0);
-        int longest = Math.max(1, Math.min(BAR_MAX, width - labelWidth - NUMBER_WIDTH));
+        int longest = Math.clamp(width - labelWidth - NUMBER_WIDTH, 1, BAR_MAX);
         List<String> lines = new ArrayList<>();
         for (Row row : rows) {
             double number = row.number().value();

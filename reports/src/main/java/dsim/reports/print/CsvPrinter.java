@@ -76,7 +76,7 @@ public final class CsvPrinter {
     /** The names and units of the parts of the totals in each column. */
     private static List<Map<String, String>> parts(Table table) {
         List<Map<String, String>> parts = new ArrayList<>();
-        table.columns().forEach(column -> parts.add(new TreeMap<>()));
+        table.columns().forEach(_ -> parts.add(new TreeMap<>()));
         for (ImmutableList<Value> row : table.rows()) {
             for (int i = 0; i < row.size(); i++) {
                 Map<String, String> ofColumn = parts.get(i);

@@ -94,7 +94,7 @@ final class TextTablePrinter {
                 text.line(INDENT + "... " + Numbers.counted(omitted, "more row") + " in the JSON output");
             }
             table.rows().subList(middle + omitted, rows).forEach(row -> row(row, block));
-            from = block.isEmpty() ? widths.length : block.get(block.size() - 1) + 1;
+            from = block.isEmpty() ? widths.length : block.getLast() + 1;
             if (from < widths.length) {
                 text.gap();
             }

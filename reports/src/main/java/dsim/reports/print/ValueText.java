@@ -55,7 +55,7 @@ final class ValueText {
         }
         double nearer = StrictMath.min(estimate.mean() - estimate.low(), estimate.high() - estimate.mean());
         double scale = nearer > half / 1000 ? nearer : half;
-        int decimals = (int) StrictMath.max(0, StrictMath.min(9, 1 - StrictMath.floor(StrictMath.log10(scale))));
+        int decimals = (int) Math.clamp(1 - StrictMath.floor(StrictMath.log10(scale)), 0, 9);
         boolean isSymmetric = StrictMath.abs(estimate.low() + half - estimate.mean()) <= half / 100;
         return Numbers.grouped(estimate.mean(), decimals)
                 + (isSymmetric

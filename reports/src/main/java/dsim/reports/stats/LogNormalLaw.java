@@ -175,7 +175,7 @@ public final class LogNormalLaw implements TailLaw {
         }
 
         LogNormalLaw lawAt(double[] at) {
-            double curvature = StrictMath.exp(StrictMath.max(-30, StrictMath.min(10, at[1]))) / variance;
+            double curvature = StrictMath.exp(Math.clamp(at[1], -30, 10)) / variance;
             return new LogNormalLaw(scale, xMin, at[0] / mean - curvature * mean, curvature);
         }
 

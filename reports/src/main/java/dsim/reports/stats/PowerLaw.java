@@ -79,7 +79,7 @@ public final class PowerLaw implements TailLaw {
             Zeta.LogMoments moments = new Zeta(1 + excess).logMoments(xMin);
             double slope = -excess * moments.variance() / moments.mean();
             double move = (wanted - StrictMath.log(moments.mean())) / slope;
-            logExcess += StrictMath.max(-1, StrictMath.min(1, move));
+            logExcess += Math.clamp(move, -1, 1);
             if (StrictMath.abs(move) < STEP_DONE) {
                 return 1 + StrictMath.exp(logExcess);
             }

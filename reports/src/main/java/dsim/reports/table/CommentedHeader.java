@@ -22,7 +22,7 @@ final class CommentedHeader {
             Layout layout = Layouts.best(Comments.removed(blanked(beginning, mark)), kind, options);
             Optional<TableRow> names = layout.header().filter(row -> row.line() == line);
             return names.isPresent() && fits(names.get(), layout, kind) ? blanked(text, mark) : text;
-        } catch (TableException e) {
+        } catch (TableException _) {
             return text; // the comment does not decide between two readings
         }
     }
@@ -35,7 +35,7 @@ final class CommentedHeader {
     private static boolean fits(TableRow names, Layout layout, TableKind kind) {
         return names.width() == layout.size()
                 && kind.namesIn(names) >= (layout.separator() == Separator.BLANKS ? names.filled() : 1)
-                && kind.isData().test(layout.body().get(0))
+                && kind.isData().test(layout.body().getFirst())
                 && (layout.size() > 1
                         || layout.body().stream().noneMatch(row -> row.cell(0).contains(",")));
     }

@@ -66,7 +66,7 @@ public enum DecimalMark {
         if (doubtful.isEmpty() || isPoint(doubtful, table.separator(), whole > doubtful.size())) {
             return POINT;
         }
-        String first = doubtful.get(0);
+        String first = doubtful.getFirst();
         throw new TableException(
                 line,
                 Cells.shown(first) + " is " + POINT.plain(first).orElseThrow() + " with a decimal point, and "

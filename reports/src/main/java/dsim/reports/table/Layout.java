@@ -58,11 +58,11 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
         if (isTitle) {
             return new Layout(separator, start, Optional.empty(), data);
         }
-        return !below.isEmpty() && areUnits(below.get(0))
+        return !below.isEmpty() && areUnits(below.getFirst())
                 ? new Layout(
                         separator,
                         index + 1,
-                        Optional.of(withUnits(names, below.get(0))),
+                        Optional.of(withUnits(names, below.getFirst())),
                         below.subList(1, below.size()))
                 : new Layout(separator, index, header, below);
     }
@@ -75,8 +75,8 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
         } else if (!TableRow.areIndexed(data)) {
             return false;
         }
-        List<String> lines = text.lines().limit(data.get(0).line()).toList();
-        String first = lines.get(lines.size() - 1);
+        List<String> lines = text.lines().limit(data.getFirst().line()).toList();
+        String first = lines.getLast();
         boolean isQuotedByR = lines.get(names.line() - 1).startsWith("\"")
                 && first.startsWith("\"")
                 && (names.width() > 1 || !first.endsWith("\""));
@@ -155,7 +155,7 @@ record Layout(Separator separator, int titles, Optional<TableRow> header, Immuta
     /** Whether the header names several columns, and the rows have them. */
     boolean hasNamedColumns() {
         return size() > 1
-                && body.get(0).cells().size() > 1
+                && body.getFirst().cells().size() > 1
                 && header.filter(names -> names.width() > 1 && names.width() <= size())
                         .isPresent();
     }

@@ -34,7 +34,7 @@ public final class NumberList {
         List<TableRow> rows = TableRows.sample(list, Separator.ANY);
         int words = Splitter.on(' ').splitToList(label.group().strip()).size();
         boolean isNoHeader =
-                hasBrackets || (!rows.isEmpty() && rows.get(0).width() >= Math.max(LABELLED_MIN, words + 1));
+                hasBrackets || (!rows.isEmpty() && rows.getFirst().width() >= Math.max(LABELLED_MIN, words + 1));
         return isNoHeader && isList(list) ? Optional.of(list) : Optional.empty();
     }
 
@@ -48,7 +48,7 @@ public final class NumberList {
                 .limit(rows.size())
                 .toList();
         if (rows.isEmpty()
-                || rows.get(0).has(cell -> !Cells.isNumber(cell))
+                || rows.getFirst().has(cell -> !Cells.isNumber(cell))
                 || lines.stream()
                         .anyMatch(line -> TIGHT_COMMA.matcher(line).find()
                                 && OTHER_SEPARATOR.matcher(line).find())) {
@@ -77,9 +77,7 @@ public final class NumberList {
         int size = TableRow.usualSize(rows);
         long usual = rows.stream().filter(row -> row.width() == size).count();
         boolean isWrapped = size >= WRAPPED
-                || (size > 3
-                        && usual == rows.size() - 1
-                        && rows.get(rows.size() - 1).width() < size);
+                || (size > 3 && usual == rows.size() - 1 && rows.getLast().width() < size);
         return size > 1
                 && ((rows.size() > 2 && TableRow.areNumbered(rows)) || (3 * usual > 2L * rows.size() && !isWrapped));
     }

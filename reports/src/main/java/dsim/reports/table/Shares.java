@@ -35,7 +35,7 @@ final class Shares {
         // A column k may also number the rows, unless another heading such as P(k) names shares.
         ImmutableList<Integer> named =
                 table.columnsNamed(table.columnsNamed(NAMES).isEmpty() ? DEGREES : DEGREES + "|k");
-        int degrees = named.isEmpty() ? 0 : named.get(0);
+        int degrees = named.isEmpty() ? 0 : named.getFirst();
         List<Integer> numbers = table.columnsOf(cell -> Cells.isNumber(cell) || cell.endsWith("%"));
         List<Integer> others =
                 numbers.stream().filter(column -> column != degrees).toList();
@@ -45,7 +45,7 @@ final class Shares {
                 && areDistinct(table, degrees)
                 && others.stream().allMatch(column -> areShares(table, column))) {
             throw new TableException(
-                    table.sample().get(0).line(),
+                    table.sample().getFirst().line(),
                     "the table gives a share for each degree." + ADVICE
                             + (named.isEmpty() ? ". If a column does list the values, choose it with --column N" : ""));
         }

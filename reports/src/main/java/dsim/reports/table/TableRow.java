@@ -44,7 +44,7 @@ public record TableRow(int line, ImmutableList<String> cells) {
 
     /** Whether the first cells of some rows count up from 0 or 1. */
     public static boolean areNumbered(List<TableRow> rows) {
-        int first = !rows.isEmpty() && rows.get(0).cell(0).equals("0") ? 0 : 1;
+        int first = !rows.isEmpty() && rows.getFirst().cell(0).equals("0") ? 0 : 1;
         return IntStream.range(0, rows.size()).allMatch(i -> rows.get(i).cell(0).equals(Integer.toString(first + i)));
     }
 

@@ -65,7 +65,7 @@ class FigureFileTest {
                         .map(name -> new GraphDiagram.Node(
                                 name,
                                 GraphDiagram.State.ALIVE,
-                                ImmutableIntArray.of(name.equals(names.get(0)) ? 1 : 0)))
+                                ImmutableIntArray.of(name.equals(names.getFirst()) ? 1 : 0)))
                         .toList());
     }
 
@@ -100,7 +100,7 @@ class FigureFileTest {
         Document svg = file(figure);
 
         Element root = svg.getDocumentElement();
-        Element paper = elements(svg, "rect").get(0);
+        Element paper = elements(svg, "rect").getFirst();
         assertEquals(600, number(root, "width"));
         assertEquals(number(paper, "height") / number(paper, "width"), number(root, "height") / 600, 1e-4);
         assertEquals(
@@ -126,9 +126,9 @@ class FigureFileTest {
     void hasThePensAndLightColoursOfAPage() throws Exception {
         Chart chart = chart("T").build();
 
-        Element inFile = elements(file(chart), "path").get(0);
+        Element inFile = elements(file(chart), "path").getFirst();
         Element onPage = elements(ChartTest.parsed(Drawing.svg(chart, "c", Drawing.WIDTH, Optional.empty())), "path")
-                .get(0);
+                .getFirst();
 
         assertEquals("#0067a5", inFile.getAttribute("stroke"));
         assertEquals("2", inFile.getAttribute("stroke-width"));
@@ -153,7 +153,7 @@ class FigureFileTest {
                 String.join(" ", lines.stream().map(Element::getTextContent).toList()));
         assertTrue(number(lines.get(0), "y") > number(text(svg, "x"), "y") + 13);
         assertEquals(18, number(lines.get(1), "y") - number(lines.get(0), "y"));
-        assertEquals(number(lines.get(lines.size() - 1), "y") + 12, number(svg.getDocumentElement(), "height"));
+        assertEquals(number(lines.getLast(), "y") + 12, number(svg.getDocumentElement(), "height"));
     }
 
     @Test

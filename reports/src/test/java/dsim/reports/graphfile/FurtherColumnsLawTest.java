@@ -177,7 +177,7 @@ class FurtherColumnsLawTest {
     void readsTheFirstColumnsBeforeNumbersThatLookLikeNodes() {
         for (int seed = 1; seed <= 10; seed++) {
             Random random = new Random(seed * 1_000_003L);
-            List<IntFunction<Integer>> numbers = List.of(row -> row + 1, row -> row / 20, row -> popular(400, random));
+            List<IntFunction<Integer>> numbers = List.of(row -> row + 1, row -> row / 20, _ -> popular(400, random));
             for (List<Edge> drawn : List.of(graph(random), bipartite(random), sidesFromOne(random))) {
                 List<Edge> edges = drawn.stream()
                         .filter(edge -> edge.source() != edge.target())
@@ -288,7 +288,7 @@ class FurtherColumnsLawTest {
                         + layout.replace("P", Integer.toString(edge.source()))
                                 .replace("C", Integer.toString(edge.target())))
                 .collect(Collectors.joining());
-        return Pattern.compile("W").matcher(rows).replaceAll(any -> Integer.toString(5 + random.nextInt(200)));
+        return Pattern.compile("W").matcher(rows).replaceAll(_ -> Integer.toString(5 + random.nextInt(200)));
     }
 
     @Test
@@ -358,7 +358,7 @@ class FurtherColumnsLawTest {
         GraphDegrees read;
         try {
             read = read(rows.collect(Collectors.joining("\n")));
-        } catch (AmbiguousEndsException refusal) {
+        } catch (AmbiguousEndsException _) {
             return;
         }
         assertTrue(read.doubt().isPresent(), read.summary());
@@ -375,7 +375,7 @@ class FurtherColumnsLawTest {
     private static GraphDegrees readOrName(String table, String source, String target) {
         try {
             return read(table);
-        } catch (AmbiguousEndsException refusal) {
+        } catch (AmbiguousEndsException _) {
             return new GraphFile("table.txt", table, Optional.empty()).readColumns(source, target);
         }
     }
@@ -403,7 +403,7 @@ class FurtherColumnsLawTest {
                 if (!degreesIn(read.tally()).equals(degreesOf(edges))) {
                     misread.add("seed " + seed + ": " + table.lines().limit(4).toList() + " " + read.summary());
                 }
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 refused++;
             }
         }
@@ -461,11 +461,11 @@ class FurtherColumnsLawTest {
                 new Field("time", row -> 1_700_000_000 + row / 3),
                 new Field("t", row -> 7 * row + random.nextInt(7)),
                 new Field("round", row -> row / rowsPerRound),
-                new Field("weight", row -> 1 + random.nextInt(heaviest)),
-                new Field("share", row -> "0." + random.nextInt(100)),
+                new Field("weight", _ -> 1 + random.nextInt(heaviest)),
+                new Field("share", _ -> "0." + random.nextInt(100)),
                 new Field("id", row -> row + 1),
                 new Field("key", row -> "e" + row),
-                new Field("label", row -> List.of("push", "pull", "ping").get(random.nextInt(3))));
+                new Field("label", _ -> List.of("push", "pull", "ping").get(random.nextInt(3))));
         Collections.shuffle(further, random);
         List<Field> fields = new ArrayList<>(further.subList(0, 1 + random.nextInt(3)));
         fields.add(new Field("left", row -> prefix + edges.get(row).source()));

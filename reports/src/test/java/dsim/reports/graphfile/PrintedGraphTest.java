@@ -87,7 +87,7 @@ class PrintedGraphTest {
 
     @Test
     void readsTheChosenColumnsOfPrintedTriples() {
-        String text = text("(0, A, B)~(1, A, C)~(2, B, C)~(3, C, D)", NAMES.get(0));
+        String text = text("(0, A, B)~(1, A, C)~(2, B, C)~(3, C, D)", NAMES.getFirst());
 
         assertGraph(new GraphFile("file", text, Optional.empty()).readColumns("2", "3"), text);
     }

@@ -107,7 +107,7 @@ final class ArbitrageStream implements Workload.Execution {
     @Override
     public long advance() {
         for (List<Quote> datagram : datagrams) {
-            detector.detect(datagram, datagram.get(0).micros());
+            detector.detect(datagram, datagram.getFirst().micros());
         }
         return 2L * PAIRS * count;
     }
@@ -131,7 +131,7 @@ final class ArbitrageStream implements Workload.Execution {
             graph.addVertex(i);
             graph.setEdgeWeight(graph.addEdge(source, i), 0);
         }
-        return (datagram, nowMicros) -> {
+        return (datagram, _) -> {
             for (Quote quote : datagram) {
                 DefaultWeightedEdge edge =
                         graph.getEdge(quote.base().number(), quote.in().number());

@@ -63,7 +63,7 @@ final class CommandCalls implements Workload.Execution {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         this.command.environment().merge("DSIM_JAVA_OPTS", LOG_COLLECTIONS, (set, log) -> set + " " + log);
         this.operations = operations;
-        this.mayFindFailure = arguments.get(0).matches("hunt|grade");
+        this.mayFindFailure = arguments.getFirst().matches("hunt|grade");
     }
 
     /** Runs {@code gossip-ten-thousand} for that size, and an election among all nodes for any other. */

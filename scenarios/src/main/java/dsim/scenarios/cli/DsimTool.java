@@ -36,7 +36,7 @@ public final class DsimTool implements ToolProvider {
         command.start();
         try {
             command.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             interrupt.complete(null);
             Uninterruptibles.joinUninterruptibly(command);
             Thread.currentThread().interrupt();

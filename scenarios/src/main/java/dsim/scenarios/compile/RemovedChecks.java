@@ -46,7 +46,7 @@ public record RemovedChecks(ImmutableSet<String> checks, boolean isShipped) {
                 .allMatch(key -> changed.value(key)
                         .map(FlowText::of)
                         .equals(written.value(key).map(FlowText::of)));
-        return isSame ? NONE : remove(changed, written, check -> true);
+        return isSame ? NONE : remove(changed, written, _ -> true);
     }
 
     /**

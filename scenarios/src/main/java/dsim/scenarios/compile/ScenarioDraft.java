@@ -125,7 +125,7 @@ public final class ScenarioDraft {
                 .filter(key -> !key.equals(ScenarioFormat.SEED))
                 .filter(key ->
                         !get(key).map(FlowText::of).equals(original.get(key).map(FlowText::of)))
-                .collect(ImmutableMap.toImmutableMap(key -> key, key -> ""));
+                .collect(ImmutableMap.toImmutableMap(key -> key, _ -> ""));
         Tree.Mapping edited = tree.copy();
         RemovedChecks.removeFrom(edited, original.tree);
         ScenarioDraft draft = new ScenarioDraft(edited, keys, compiler);

@@ -62,7 +62,7 @@ public record ShortFault(ShortOption option, List<String> nodes, String at, Opti
 
     /** An entry of {@code faults} with the same nodes and times, but of another kind, such as {@code pause}. */
     public String yaml(String kind) {
-        String target = nodes.size() == 1 ? nodes.get(0) : "[" + String.join(", ", nodes) + "]";
+        String target = nodes.size() == 1 ? nodes.getFirst() : "[" + String.join(", ", nodes) + "]";
         return "{at: " + at + lasting.map(time -> ", for: " + time).orElse("") + ", " + kind + ": "
                 + (option == ShortOption.PARTITION ? "{blocks: [" + target + ", all]}" : target) + "}";
     }

@@ -93,7 +93,7 @@ public record GradeReport(
         }
         sections.add(answer(marks, ofPoints));
         return new Document(
-                        "Grades for " + scenario + ", seeds " + SeedList.range(seeds.get(0), seeds.size()),
+                        "Grades for " + scenario + ", seeds " + SeedList.range(seeds.getFirst(), seeds.size()),
                         status(results, marks.size() < students),
                         passed + " of " + Numbers.counted(results.size(), "student") + " passed"
                                 + (open > 0 ? ", " + open + " open" : "")
@@ -327,7 +327,7 @@ public record GradeReport(
                         (duties.isEmpty() ? "" : score + "; ")
                                 + switch (mark.result()) {
                                     case PASSED ->
-                                        "all checks passed with seeds " + SeedList.range(seeds.get(0), seeds.size())
+                                        "all checks passed with seeds " + SeedList.range(seeds.getFirst(), seeds.size())
                                                 + (why.isEmpty() ? "" : ", but a program " + why);
                                     case OPEN, FAILED -> why;
                                 },

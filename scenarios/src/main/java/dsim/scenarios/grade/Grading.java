@@ -99,7 +99,7 @@ public final class Grading {
             return Optional.of(explained(mark));
         } catch (StalledException e) {
             return Optional.of(Mark.of(submission, variations, List.of(), Optional.of(e)));
-        } catch (RunStoppedException e) {
+        } catch (RunStoppedException _) {
             return Optional.empty();
         }
     }
@@ -181,7 +181,7 @@ public final class Grading {
                         plan.seeds());
             }
             return Optional.of(mark);
-        } catch (RunStoppedException e) {
+        } catch (RunStoppedException _) {
             return Optional.empty();
         }
     }
@@ -197,7 +197,7 @@ public final class Grading {
                 mark,
                 mark.finding().run(),
                 single -> single.runs().isEmpty()
-                        || single.runs().get(0).summary().outcome() == outcome);
+                        || single.runs().getFirst().summary().outcome() == outcome);
     }
 
     /** The fewest variations with which the mark of a single seed still shows something. */

@@ -272,7 +272,7 @@ public record Mark(
     ImmutableMap<Duty.Id, String> checks() {
         return failedRuns().stream()
                 .flatMap(run -> failedIn(run).stream())
-                .collect(ImmutableMap.toImmutableMap(CheckResult::id, CheckResult::name, (first, later) -> first));
+                .collect(ImmutableMap.toImmutableMap(CheckResult::id, CheckResult::name, (first, _) -> first));
     }
 
     /** The duties, and the checks without duties, that have failed in one run. */

@@ -23,7 +23,7 @@ final class PointsReport {
     }
 
     private Score of(Mark mark) {
-        return byStudent.computeIfAbsent(mark.submission().student(), any -> Score.of(mark, duties));
+        return byStudent.computeIfAbsent(mark.submission().student(), _ -> Score.of(mark, duties));
     }
 
     /** The table for people. */

@@ -83,11 +83,11 @@ record Score(ImmutableList<Duty> duties) {
         return switch (outcomes.verdict(Outcomes.Demand.EVERY_RUN)) {
             case PASS ->
                 mark.obstacle().isPresent()
-                        ? results.get(RunOutcome.VACUOUS).get(0)
+                        ? results.get(RunOutcome.VACUOUS).getFirst()
                         : Collections.min(
                                 results.get(RunOutcome.PASS),
                                 Comparator.comparing(passed -> passed.reason().isEmpty()));
-            case FAIL -> results.get(RunOutcome.FAIL).get(0);
+            case FAIL -> results.get(RunOutcome.FAIL).getFirst();
             default ->
                 results.get(RunOutcome.VACUOUS).stream()
                         .findFirst()

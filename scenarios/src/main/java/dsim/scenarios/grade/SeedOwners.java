@@ -59,7 +59,7 @@ final class SeedOwners {
     private static Optional<Seed> parse(String seed) {
         try {
             return Optional.of(Seed.parse(seed));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty(); // a broken record, which is rejected as such
         }
     }

@@ -96,7 +96,7 @@ public final class StudentFiles implements ResourceLoader {
                     lack + "; the folder has "
                             + (programs.isEmpty() ? "no " + language + " file" : String.join(", ", programs)),
                     programs.isEmpty() ? Mark.Kind.NO_PROGRAM : Mark.Kind.OTHER_FILES));
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return Optional.of(new Submission.Lack(lack + "; the folder cannot be read", Mark.Kind.OTHER_FILES));
         }
     }

@@ -1,7 +1,6 @@
 package dsim.scenarios.hunt;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
 import dsim.check.Operation;
@@ -71,7 +70,7 @@ public record Activity(long faults, boolean hasLeader, long leaderChanges, boole
                     .filter(change ->
                             change.role().equals("leader") && !change.holders().isEmpty())
                     .map(RoleChange::holders)
-                    .map(holders -> Iterables.getLast(holders))
+                    .map(holders -> holders.getLast())
                     .toList();
             return new Activity(
                     result.ledger().lines().stream()

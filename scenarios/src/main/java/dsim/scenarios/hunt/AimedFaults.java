@@ -76,7 +76,7 @@ public final class AimedFaults {
         Map<String, NavigableSet<Long>> instants = new LinkedHashMap<>();
         TraceSink messages = event -> {
             if (event.kind() == TraceEvent.Kind.SEND || event.kind() == TraceEvent.Kind.DELIVER) {
-                instants.computeIfAbsent(MessageTypes.nameOf(event.subject()), any -> new TreeSet<>())
+                instants.computeIfAbsent(MessageTypes.nameOf(event.subject()), _ -> new TreeSet<>())
                         .add((event.timeNanos() / MICRO + 1) * MICRO);
             }
         };

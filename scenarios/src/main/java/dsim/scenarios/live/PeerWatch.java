@@ -149,7 +149,7 @@ public final class PeerWatch implements TraceSink {
                 wasReached,
                 isOverdue && (observer.needsCaller() || !arePeersLocal),
                 arePeersLocal,
-                nodes.values().asList().get(0));
+                nodes.values().asList().getFirst());
     }
 
     private boolean isOwn(Address peer) {

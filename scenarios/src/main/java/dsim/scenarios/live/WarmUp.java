@@ -39,7 +39,7 @@ public final class WarmUp {
             copy.listener(listener.apply(copy.scenario()));
             copy.control().at(0, () -> stopAfter(REHEARSAL_LOOKS, copy));
             copy.carryOut(Optional.empty());
-        } catch (EndpointException e) {
+        } catch (EndpointException _) {
             // the real run reports this error
         }
     }
@@ -79,7 +79,7 @@ public final class WarmUp {
                 });
                 copy.carryOut(Optional.of(AT_MOST));
             }
-        } catch (EndpointException | IOException e) {
+        } catch (EndpointException | IOException _) {
             // nothing is lost: the first answer takes longer
         }
     }

@@ -86,7 +86,7 @@ final class DownLimit {
 
     private Outage outage(Entry entry) {
         long hit = entry.fault().kind().takesDown()
-                ? mostHit(entry.fault().targets().get(0))
+                ? mostHit(entry.fault().targets().getFirst())
                 : 0;
         return new Outage(
                 entry.at().toNanos(),

@@ -42,7 +42,7 @@ final class FirstEditionStorm {
                                 entry.fault().kind().takesDown() && entry.at().compareTo(at) <= 0)
                 && planned.entries().stream()
                         .anyMatch(entry -> entry.fault().kind().scope() == FaultKind.Scope.NODES
-                                && entry.fault().targets().get(0) instanceof Target.LastCrashed
+                                && entry.fault().targets().getFirst() instanceof Target.LastCrashed
                                 && (entry.when().isPresent() || entry.at().compareTo(at) >= 0));
     }
 }

@@ -94,7 +94,7 @@ public record Scenario(
 
     /** The nodes of all groups, in the order of the file. Internal: may change in any release. */
     public Stream<Address> nodes() {
-        return nodes(any -> true);
+        return nodes(_ -> true);
     }
 
     /** The nodes of some groups, in the order of the file. Internal: may change in any release. */

@@ -26,7 +26,7 @@ public final class UsersCode {
         try {
             Class<?> type = Class.forName(className, false, provider.getClassLoader());
             return isUsers(type) && type.getProtectionDomain().equals(provider.getProtectionDomain());
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return false;
         }
     }

@@ -144,7 +144,7 @@ public final class FaultPlan {
     /** An entry of {@code faults} that suits a scenario. */
     public static String exampleCrash(Scenario scenario) {
         return "{at: " + exampleTime(scenario) + ", crash: "
-                + scenario.groups().get(0).addresses().get(0).host() + "}";
+                + scenario.groups().getFirst().addresses().getFirst().host() + "}";
     }
 
     /** The last start among the nodes and groups that a fault names, if none of them starts before the fault. */

@@ -43,7 +43,7 @@ final class ImpliedEdits {
         }
         Request saved = asked.keeping(edit -> edit.fault().isEmpty());
         List<Edit> removals =
-                Lists.transform(Lists.reverse(FaultPlan.indexesOfAdded(saved)), i -> Edit.ofDsim("faults[" + i + "]="));
+                Lists.transform(FaultPlan.indexesOfAdded(saved).reversed(), i -> Edit.ofDsim("faults[" + i + "]="));
         return RunLength.usualEnd(saved.tree(), earlier)
                 .map(end -> pinsBetween(saved.with(removals).with(end), saved))
                 .orElse(List.of());

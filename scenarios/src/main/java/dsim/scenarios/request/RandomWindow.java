@@ -43,7 +43,7 @@ public final class RandomWindow {
                 .flatMap(Scenario::chaos)
                 .map(bound)
                 .filter(now -> !now.equals(time))
-                .map(any -> Edit.ofDsim(path + "=" + ValueTypes.text(time)));
+                .map(_ -> Edit.ofDsim(path + "=" + ValueTypes.text(time)));
     }
 
     /** Whether an edit sets or removes a pin. */

@@ -118,7 +118,7 @@ public final class RequestReader {
             throw new UsageException(
                     given + ": a node can crash only after its start at " + ValueTypes.text(start.get())
                             + ". To let it join late, use --set nodes."
-                            + fault.nodes().get(0) + ".start=TIME. To crash it as soon as it has started:",
+                            + fault.nodes().getFirst() + ".start=TIME. To crash it as soon as it has started:",
                     ImmutableList.of(ShortSettings.commandWith(workspace, given, List.of(later.text()))));
         }
     }

@@ -189,10 +189,10 @@ public record RequestedRun(Workspace workspace, Request request) {
      */
     private static Optional<TreeDifference> difference(
             List<Tree.Mapping> readings, Tree.Mapping wanted, Predicate<TreeDifference> counts) {
-        Set<String> withDefaults = TreeDifference.between(readings.get(readings.size() - 1), wanted).stream()
+        Set<String> withDefaults = TreeDifference.between(readings.getLast(), wanted).stream()
                 .map(TreeDifference::path)
                 .collect(ImmutableSet.toImmutableSet());
-        return TreeDifference.between(readings.get(0), wanted).stream()
+        return TreeDifference.between(readings.getFirst(), wanted).stream()
                 .filter(difference -> withDefaults.contains(difference.path()))
                 .filter(counts)
                 .min(SYSTEM_FIRST);

@@ -63,7 +63,7 @@ public final class RunLength {
     /** The edit that takes back the lengthening for the faults of a saved run. */
     static Optional<Edit> usualEnd(Tree.Mapping scenario, List<Edit> earlier) {
         return scenario.mapping("stop")
-                .filter(stop -> earlier.stream().anyMatch(RunLength::isSetBy))
+                .filter(_ -> earlier.stream().anyMatch(RunLength::isSetBy))
                 .flatMap(stop -> movedEnd(stop, end -> end.minus(endOfFaults(earlier))));
     }
 
@@ -76,7 +76,7 @@ public final class RunLength {
                     .splitToStream(stop.text(key).orElse(""))
                     .map(end -> ValueTypes.text(move.apply(ValueTypes.DURATION.parse(end))))
                     .collect(Collectors.joining("..", "stop." + key + "=", ""))));
-        } catch (IllegalArgumentException | ArithmeticException e) {
+        } catch (IllegalArgumentException | ArithmeticException _) {
             return Optional.empty(); // compiling the scenario reports the invalid end, or the fault after the end
         }
     }
@@ -96,10 +96,10 @@ public final class RunLength {
         String earliest = Splitter.on("..")
                 .trimResults()
                 .splitToList(stop.text(keyOfEnd(stop)).orElse(""))
-                .get(0);
+                .getFirst();
         try {
             return ValueTypes.DURATION.parse(earliest).compareTo(time) < 0;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false; // compiling the scenario reports an invalid end
         }
     }

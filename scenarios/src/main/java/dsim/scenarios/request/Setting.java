@@ -20,7 +20,7 @@ public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableLi
     }
 
     String path() {
-        return paths.get(0);
+        return paths.getFirst();
     }
 
     public boolean overlaps(Setting other) {
@@ -46,7 +46,7 @@ public record Setting(Edit.Given given, ImmutableList<String> paths, ImmutableLi
     public static List<Edit> fixed(List<Setting> settings) {
         return settings.stream()
                 .filter(each -> !each.isVaried())
-                .flatMap(each -> each.edits(each.values.get(0)).stream())
+                .flatMap(each -> each.edits(each.values.getFirst()).stream())
                 .toList();
     }
 

@@ -90,8 +90,8 @@ public final class SettingGuess {
                                 .anyMatch(parameter -> parameter.name().equals(name)))
                 .map(group -> "nodes." + group.name() + ".params." + name)
                 .toList();
-        List<Group> groups =
-                Lists.reverse(ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups()));
+        List<Group> groups = ImmutableList.sortedCopyOf(Comparator.comparingInt(Group::size), scenario.groups())
+                .reversed();
         String key = name.matches("n|nodes|peers|size|clients|members|slaves") ? "count" : name;
 
         return Stream.of(

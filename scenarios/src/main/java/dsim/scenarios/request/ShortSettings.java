@@ -54,7 +54,7 @@ final class ShortSettings {
         ShortFault fault = ShortFault.parse(option, given.value()).orElseThrow(() -> malformed(option, given, path));
         try {
             FaultPlan.end(fault);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw malformed(option, given, path);
         }
         try {
@@ -129,7 +129,7 @@ final class ShortSettings {
                                     workspace, given, Lists.transform(groups, group -> group + "=" + given.value())))
                             .collect(ImmutableList.toImmutableList()));
         }
-        return largest.get(0);
+        return largest.getFirst();
     }
 
     /** The command line with other values for an option. */

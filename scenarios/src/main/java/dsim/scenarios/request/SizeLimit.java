@@ -30,7 +30,7 @@ final class SizeLimit {
                 try {
                     return neededTime(request.edits(), input, size)
                             .flatMap(needed -> fitted(request, input, size, needed));
-                } catch (IllegalArgumentException | ArithmeticException e) {
+                } catch (IllegalArgumentException | ArithmeticException _) {
                     return Optional.empty(); // compiling the scenario reports the invalid value
                 }
             }

@@ -47,10 +47,10 @@ final class TypedCrashes {
                 .filter(fault -> fault.option() == ShortOption.CRASH)
                 .map(crash -> crash.renamed(word -> NodeNumbers.name(word, tree)))
                 .toList();
-        this.labsCrash = planned.faults().entries().get(0);
-        this.election = planned.workload().get(0);
-        this.labsTarget = labsCrash.fault().targets().get(0) instanceof Target.Nodes nodes
-                ? nodes.addresses().get(0).host()
+        this.labsCrash = planned.faults().entries().getFirst();
+        this.election = planned.workload().getFirst();
+        this.labsTarget = labsCrash.fault().targets().getFirst() instanceof Target.Nodes nodes
+                ? nodes.addresses().getFirst().host()
                 : LEADER;
         this.coordinator = listedCoordinator.orElse(labsTarget);
         this.hasProbes = !CoordinatorCrash.allGroupsHave(tree, "probe-every", "never");
@@ -84,7 +84,7 @@ final class TypedCrashes {
 
     /** The process that has to start the election, unless the user has chosen a starter. */
     Address starter() {
-        Address usual = election.nodes().get(0);
+        Address usual = election.nodes().getFirst();
         boolean isGone =
                 crashesBeforeElection(usual).anyMatch(crash -> crash.lasting().isEmpty());
         boolean beginsOtherwise = hasProbes || hasRestart;

@@ -41,7 +41,7 @@ final class WaitingClients {
         return scenario.stop()
                 .at()
                 .filter(end -> end.compareTo(needed) < 0 && needed.compareTo(END_MAX) < 0)
-                .map(any -> RunLength.endAt(needed));
+                .map(_ -> RunLength.endAt(needed));
     }
 
     /** At worst, the last node of a group waits for each of its timeouts in turn. */

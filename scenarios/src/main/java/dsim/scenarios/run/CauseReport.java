@@ -93,7 +93,7 @@ record CauseReport(RunResult result, Causes causes) {
         if (enough.size() > 1) {
             return "Together, " + names + " are enough " + outcome + ".";
         }
-        if (enough.get(0) instanceof Disturbance.OfFault only
+        if (enough.getFirst() instanceof Disturbance.OfFault only
                 && only.line().entry().fault() instanceof Fault.LoseMessage lose) {
             return "One lost message is enough " + outcome + ": " + FaultText.ofMessage(lose) + ".";
         }

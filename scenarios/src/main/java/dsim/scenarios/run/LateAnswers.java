@@ -197,7 +197,7 @@ final class LateAnswers implements TraceSink {
 
     /** The waits of a node, by their timers. */
     private Map<Object, Wait> waitsOf(String node) {
-        return waits.computeIfAbsent(node, any -> new HashMap<>());
+        return waits.computeIfAbsent(node, _ -> new HashMap<>());
     }
 
     /** A sentence about the first such expiry of each timeout. */

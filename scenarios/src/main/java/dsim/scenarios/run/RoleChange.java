@@ -20,7 +20,7 @@ public record RoleChange(long atNanos, String role, ImmutableList<Address> holde
         ImmutableList.Builder<NodeSpan> spans = ImmutableList.builder();
         Map<String, Map<Address, Long>> holding = new LinkedHashMap<>();
         for (RoleChange change : changes) {
-            Map<Address, Long> since = holding.computeIfAbsent(change.role(), any -> new LinkedHashMap<>());
+            Map<Address, Long> since = holding.computeIfAbsent(change.role(), _ -> new LinkedHashMap<>());
             since.entrySet().removeIf(holder -> {
                 boolean isOver = !change.holders().contains(holder.getKey());
                 if (isOver) {

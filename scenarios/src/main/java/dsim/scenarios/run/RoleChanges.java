@@ -64,9 +64,7 @@ final class RoleChanges implements TraceSink {
     }
 
     private ImmutableList<Address> before() {
-        return changes.isEmpty()
-                ? ImmutableList.of()
-                : changes.get(changes.size() - 1).holders();
+        return changes.isEmpty() ? ImmutableList.of() : changes.getLast().holders();
     }
 
     ImmutableList<RoleChange> changes() {

@@ -101,7 +101,7 @@ public record RunResult(
      */
     public ImmutableSortedMap<String, Measured> finalMetrics() {
         if (!ending.hasFinalState()) {
-            throw new IllegalStateException(verdicts.get(verdicts.size() - 1).explanation(), thrown.orElse(null));
+            throw new IllegalStateException(verdicts.getLast().explanation(), thrown.orElse(null));
         }
         return metrics;
     }

@@ -266,7 +266,7 @@ public final class ConfigSchema<C extends Record> {
 
     /** The components of a record of integers with this first component; the others are 0. */
     public ImmutableList<Long> numbersOf(long first) {
-        return Stream.iterate(first, previous -> 0L)
+        return Stream.iterate(first, _ -> 0L)
                 .limit(constructor.getParameterCount())
                 .collect(ImmutableList.toImmutableList());
     }

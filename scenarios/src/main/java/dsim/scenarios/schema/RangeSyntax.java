@@ -69,7 +69,7 @@ final class RangeSyntax {
     private static <T> Optional<T> parsed(Scalar<T> kind, String text) {
         try {
             return Optional.of(kind.parse(text));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -250,7 +250,7 @@ public final class Scope {
         return groups.values().stream()
                 .filter(each -> each.has(name))
                 .findFirst()
-                .map(each -> ImmutableList.of(Group.address(name)));
+                .map(_ -> ImmutableList.of(Group.address(name)));
     }
 
     private ImmutableList<Address> all() {
@@ -330,7 +330,7 @@ public final class Scope {
     public Optional<String> unknown(String name, ImmutableSet<String> words) {
         for (DeclaredGroup group : groups.values()) {
             if (group.numberOf(name).isPresent()) {
-                return group.count().map(known -> "unknown node '" + name + "': " + group.description());
+                return group.count().map(_ -> "unknown node '" + name + "': " + group.description());
             }
         }
         if (!isComplete || (!words.isEmpty() && !areAlgorithmsKnown())) {

@@ -20,7 +20,7 @@ public final class TableReader {
         try {
             Method clean = type.getMethod("clean", String.class);
             return clean.getReturnType() == CleanTable.class ? Optional.of(new TableReader(clean)) : Optional.empty();
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             return Optional.empty();
         }
     }

@@ -21,7 +21,7 @@ public record FormerScenarios(Build build, ResourceLoader today) implements Reso
 
     /** Whether the files of a build's release are kept. */
     public static boolean areKept(Build build) {
-        return !new Build(RELEASES.get(0), "").isLaterThan(build);
+        return !new Build(RELEASES.getFirst(), "").isLaterThan(build);
     }
 
     @Override

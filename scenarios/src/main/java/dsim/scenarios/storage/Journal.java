@@ -113,7 +113,7 @@ public final class Journal implements Closeable {
             Journal journal = new Journal(file, lock);
             journal.begin(build, anew);
             return journal;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             file.close();
             throw new BusyException(path);
         } catch (UncheckedIOException e) {
@@ -251,7 +251,7 @@ public final class Journal implements Closeable {
                     : Optional.of(RunSummary.parse(stored.get()))
                             .filter(run -> !run.metrics().containsKey(RunState.UNHASHED)
                                     && !run.metrics().containsKey(Checker.UNHASHED));
-        } catch (BrokenRecordException e) {
+        } catch (BrokenRecordException _) {
             return Optional.empty(); // it will be run again
         }
     }

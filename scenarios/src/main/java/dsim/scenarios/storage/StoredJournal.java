@@ -87,7 +87,7 @@ public final class StoredJournal {
     public static Optional<Map<?, ?>> object(String line) {
         try {
             return Optional.of(JsonReader.object(json(line)));
-        } catch (BrokenRecordException e) {
+        } catch (BrokenRecordException _) {
             return Optional.empty();
         }
     }

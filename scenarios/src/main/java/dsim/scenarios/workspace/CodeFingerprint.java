@@ -86,7 +86,7 @@ public final class CodeFingerprint {
 
     private static ImmutableMap<Path, Class<?>> classByHome(AlgorithmRegistry algorithms) {
         return Stream.concat(Stream.of(CodeFingerprint.class, Seed.class), algorithms.providers().stream())
-                .collect(ImmutableMap.toImmutableMap(CodeFingerprint::home, type -> type, (first, other) -> first));
+                .collect(ImmutableMap.toImmutableMap(CodeFingerprint::home, type -> type, (first, _) -> first));
     }
 
     /** The jar or directory that contains a class. */

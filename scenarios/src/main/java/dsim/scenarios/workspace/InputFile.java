@@ -80,9 +80,9 @@ public final class InputFile implements dsim.algorithm.InputFile {
                 throw tooLarge();
             }
             bytes = name.equals("-") ? System.in.readNBytes(most + 1) : FileBytes.upTo(most + 1, path);
-        } catch (OutOfMemoryError e) { // the size of a pipe is not known beforehand
+        } catch (OutOfMemoryError _) { // the size of a pipe is not known beforehand
             throw new UsageException(outOfMemory(name) + "; the limit is " + mebibytesMax + " MiB");
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new UsageException("no such file: '" + name + "'; " + sense);
         } catch (IOException e) {
             throw new UsageException("'" + name + "' cannot be read: " + IoErrors.of(e));
@@ -101,7 +101,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
     public static <T> T parsed(String name, Supplier<T> parser) {
         try {
             return parser.get();
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             throw new UsageException(outOfMemory(name));
         }
     }
@@ -166,7 +166,7 @@ public final class InputFile implements dsim.algorithm.InputFile {
                 throw tooLarge();
             }
             return plain;
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new UsageException("'" + name + "' is compressed with gzip, but damaged or incomplete");
         }
     }

@@ -43,8 +43,7 @@ public final class Inputs {
      * what pipes contained.
      */
     public ResourceLoader loader(Path directory) {
-        return loaders.computeIfAbsent(
-                directory, any -> ResourceLoader.folder(directory, ImmutableMap.of(), this::read));
+        return loaders.computeIfAbsent(directory, _ -> ResourceLoader.folder(directory, ImmutableMap.of(), this::read));
     }
 
     /** Notes a file that the command reads. */
@@ -71,7 +70,7 @@ public final class Inputs {
     private static Stream<Path> filesOf(Scenario scenario) {
         try {
             return ProgramVersion.pathsOf(scenario).stream();
-        } catch (IOException | ProgramException e) {
+        } catch (IOException | ProgramException _) {
             return Stream.empty(); // the run reports a program that cannot be read
         }
     }
@@ -93,7 +92,7 @@ public final class Inputs {
     private static boolean isSame(Path directory, String name, Path file) {
         try {
             return Files.isRegularFile(file) && Files.isSameFile(directory.resolve(name), file);
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException | InvalidPathException _) {
             return false; // the word names no file
         }
     }

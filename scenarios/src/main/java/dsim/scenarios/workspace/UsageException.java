@@ -35,7 +35,7 @@ public final class UsageException extends RuntimeException {
     public static UsageException of(MissingResourceException missing, Invocation call) {
         List<String> lines = Splitter.on('\n').splitToList(String.valueOf(missing.getMessage()));
         return new UsageException(
-                lines.get(0),
+                lines.getFirst(),
                 lines.stream()
                         .skip(1)
                         .map(line -> call.with(line.replaceFirst("^dsim ", "").split(" "))

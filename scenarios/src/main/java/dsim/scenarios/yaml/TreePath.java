@@ -71,7 +71,7 @@ public final class TreePath {
 
     /** The first key. */
     public String first() {
-        return steps.get(0).key();
+        return steps.getFirst().key();
     }
 
     /**

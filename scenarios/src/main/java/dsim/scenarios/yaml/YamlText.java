@@ -146,11 +146,11 @@ public final class YamlText {
             diagnostics.problem(alone(at(e.getPosition())), YamlMistake.sentence(e));
         } catch (YamlEngineException e) {
             diagnostics.problem(SourceRange.beginningOf(origin), "invalid YAML: " + e.getMessage());
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             diagnostics.problem(
                     at(yaml.codePointCount(0, Math.max(0, yaml.indexOf("\\U")))),
                     "an escape sequence with \\U is not a character");
-        } catch (Unreadable e) {
+        } catch (Unreadable _) {
             return Optional.empty();
         }
         return Optional.empty();

@@ -91,8 +91,8 @@ public class ArbitrageBenchmark {
                 changes.add(change(pair[0], pair[1], 2 * Math.PI * round / 64));
             }
         }
-        changes.forEach(any -> detector());
-        changes.forEach(any -> triangleScan());
+        changes.forEach(_ -> detector());
+        changes.forEach(_ -> triangleScan());
         changes.forEach(this::weigh);
     }
 

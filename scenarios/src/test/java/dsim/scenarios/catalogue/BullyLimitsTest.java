@@ -42,7 +42,7 @@ class BullyLimitsTest {
                     }
                 });
 
-        assertFalse(run.verdicts().get(0).holds());
+        assertFalse(run.verdicts().getFirst().holds());
         assertTrue(lost.containsAll(List.of("p7>p6 Coordinator", "p6>p7 Probe")), lost.toString());
     }
 

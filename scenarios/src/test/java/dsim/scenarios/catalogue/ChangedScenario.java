@@ -22,7 +22,7 @@ final class ChangedScenario {
             overrides = overrides.withSet(setting);
         }
         return new ScenarioReader(REGISTRY)
-                .read(parts.get(0) + ".yaml", REGISTRY.scenarios(), overrides)
+                .read(parts.getFirst() + ".yaml", REGISTRY.scenarios(), overrides)
                 .orThrow();
     }
 }

@@ -29,7 +29,7 @@ class CutOffNodesTest {
 
         assertEquals(
                 "peer1 | peer3 | " + misses,
-                run.rows("/deathReports", "reporter", "dead", "misses").get(0));
+                run.rows("/deathReports", "reporter", "dead", "misses").getFirst());
         assertEquals(seconds, run.number("/deathReports/0/at") / 1e9, 0.2);
     }
 
@@ -80,6 +80,6 @@ class CutOffNodesTest {
                         "network: {tcp: simple}, faults: [{at: 3s, for: 10s, cut: {from: p2, to: p1}}], expect: [{eventually: {prints: got 100000}}]");
 
         ScriptedNodes.assertOutcome(Status.PASS, run);
-        assertTrue(run.verdicts().get(0).worstCase().orElseThrow().toSeconds() >= 13);
+        assertTrue(run.verdicts().getFirst().worstCase().orElseThrow().toSeconds() >= 13);
     }
 }

@@ -21,7 +21,7 @@ class EncodedElectionsTest {
 
     private static final AlgorithmRegistry REGISTRY = AlgorithmRegistry.ofClassPath();
     private static final List<Integer> RISING = List.of(1, 2, 3, 4, 5);
-    private static final List<List<Integer>> ORDERS = List.of(RISING, Lists.reverse(RISING), List.of(3, 1, 5, 2, 4));
+    private static final List<List<Integer>> ORDERS = List.of(RISING, RISING.reversed(), List.of(3, 1, 5, 2, 4));
     private static final String LATECOMERS = "10s";
     private static final List<String> FAULTS =
             List.of("", "{at: 55s, crash: leader}", "{at: 55s, for: 20s, crash: leader}");

@@ -3,7 +3,6 @@ package dsim.scenarios.catalogue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dsim.algorithms.clocks.wire.CourseFormat;
@@ -65,14 +64,14 @@ class EncodedScenariosTest {
     @ParameterizedTest
     @MethodSource("cases")
     void keepTheirResultsWithALatecomerAndACrash(String name, List<String> settings) {
-        Group last = Iterables.getLast(read(name, Overrides.none()).groups());
+        Group last = read(name, Overrides.none()).groups().getLast();
 
         assertSameResult(
                 name,
                 Overrides.of(settings)
                         .withSet("nodes." + last.name() + ".start={at: 100ms, every: 200ms}")
                         .withSet("faults=[{at: 500ms, for: 400ms, crash: "
-                                + last.addresses().get(0).host() + "}]"));
+                                + last.addresses().getFirst().host() + "}]"));
     }
 
     private static void assertSameResult(String name, Overrides overrides) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.CaseFormat;
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dsim.algorithm.Param;
@@ -179,7 +178,7 @@ class EveryValueIsTestedTest {
     /** The type itself, or the type of the values in an optional, a list or a map. */
     private static Class<?> elementOf(Type type) {
         return type instanceof ParameterizedType generic
-                ? elementOf(Iterables.getLast(List.of(generic.getActualTypeArguments())))
+                ? elementOf(List.of(generic.getActualTypeArguments()).getLast())
                 : (Class<?>) type;
     }
 

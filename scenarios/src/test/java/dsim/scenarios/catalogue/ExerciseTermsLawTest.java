@@ -234,12 +234,12 @@ class ExerciseTermsLawTest {
         List<Integer> keys =
                 random.ints(0, 1 << bits).distinct().limit(5).boxed().toList();
 
-        Shell.Said said = dsim("run chord --bits " + bits + " --ids " + joined(ids, ",") + " --starter " + ids.get(0)
-                + " --key " + joined(keys, ",") + " --brief");
+        Shell.Said said = dsim("run chord --bits " + bits + " --ids " + joined(ids, ",") + " --starter "
+                + ids.getFirst() + " --key " + joined(keys, ",") + " --brief");
 
         for (int key : keys) {
-            List<Integer> path = path(new TreeSet<>(ids), bits, ids.get(0), key);
-            String row = "get " + key + " found " + path.get(path.size() - 1) + " " + joined(path, " → ") + "\n";
+            List<Integer> path = path(new TreeSet<>(ids), bits, ids.getFirst(), key);
+            String row = "get " + key + " found " + path.getLast() + " " + joined(path, " → ") + "\n";
             assertTrue(said.out().replaceAll(" +", " ").contains(row), "seed " + seed + ": " + row + said.out());
         }
     }

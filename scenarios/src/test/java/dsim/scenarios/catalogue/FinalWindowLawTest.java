@@ -89,7 +89,7 @@ class FinalWindowLawTest {
             if (claim.finalWindow().isEmpty()) {
                 continue;
             }
-            for (Address node : List.of(nodes.get(0), nodes.get(nodes.size() - 1))) {
+            for (Address node : List.of(nodes.getFirst(), nodes.getLast())) {
                 for (String fault : List.of("crash: %s", "partition: {blocks: [%s, all]}")) {
                     String changes =
                             "; faults=[{at: %dms, %s}]; expect=[{finally: %3$s, within: %4$dms}, {finally: %3$s}]"

@@ -148,7 +148,7 @@ class HealthyLabsLawTest {
     private record Trial(List<String> words, int exitCode) {
 
         boolean is(String lab) {
-            return words.get(0).equals(lab);
+            return words.getFirst().equals(lab);
         }
 
         String value(String option, String usual) {
@@ -169,7 +169,7 @@ class HealthyLabsLawTest {
 
         /** An answer takes a round trip, another round trip to connect by TCP, and the server's time. */
         boolean hasTooShortTimeout() {
-            String usual = TIMEOUTS.get(words.get(0));
+            String usual = TIMEOUTS.get(words.getFirst());
             int delays = is("gcd") || is("bully") || words.contains("tcp") ? 4 : 2;
             long needed =
                     delays * delayMillis() + millis("--service-time", "0s").getMax();
@@ -248,7 +248,7 @@ class HealthyLabsLawTest {
             List<String> words = Splitter.on(' ').splitToList(line);
             List<String> uses = words.stream()
                     .skip(1)
-                    .map(value -> " " + words.get(0) + " " + value)
+                    .map(value -> " " + words.getFirst() + " " + value)
                     .toList();
             singles.forEach(earlier -> uses.forEach(use -> pairs.add(earlier + use)));
             singles.addAll(uses);

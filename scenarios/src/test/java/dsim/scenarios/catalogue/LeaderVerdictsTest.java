@@ -48,10 +48,10 @@ class LeaderVerdictsTest {
 
             boolean isAllowed = longestOverlap(spans) <= HANDOVER_SECONDS;
 
-            assertEquals(isAllowed, run.verdicts().get(0).holds(), "seed " + seed);
+            assertEquals(isAllowed, run.verdicts().getFirst().holds(), "seed " + seed);
             if (isAllowed && longestOverlap(spans) > 1) {
                 RunResult split = ScenarioRun.of(withFault(seed, "partition: {blocks: [[p3], all]}"));
-                assertFalse(split.verdicts().get(0).holds(), "partition, seed " + seed);
+                assertFalse(split.verdicts().getFirst().holds(), "partition, seed " + seed);
                 shortSplits++;
             }
             seen.add(isAllowed);

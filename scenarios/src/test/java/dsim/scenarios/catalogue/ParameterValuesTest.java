@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MoreCollectors;
 import com.google.common.collect.Multiset;
@@ -148,7 +147,7 @@ class ParameterValuesTest {
 
     private static List<String> lastLeaders(Run run) {
         assertTrue(run.passes());
-        return Lists.transform(Iterables.getLast(run.result().roles()).holders(), Address::host);
+        return Lists.transform(run.result().roles().getLast().holders(), Address::host);
     }
 
     @Test
@@ -178,10 +177,10 @@ class ParameterValuesTest {
         List<Reading> slew = readings(Run.of(yaml.replace("HOW", "slew")));
         List<Reading> none = readings(Run.of(yaml.replace("HOW", "none")));
 
-        assertEquals(secondsAheadAtLast, Iterables.getLast(step).ahead(), 0.02);
+        assertEquals(secondsAheadAtLast, step.getLast().ahead(), 0.02);
         assertEquals(4 - secondsAheadAtLast, largestSuddenChange(step), 0.12);
         assertEquals(0, largestSuddenChange(slew), 0.02);
-        assertTrue(Iterables.getLast(slew).ahead() < 3.9, slew::toString);
+        assertTrue(slew.getLast().ahead() < 3.9, slew::toString);
         assertEquals(Set.of(4.0), Set.copyOf(Lists.transform(none, Reading::ahead)));
     }
 
@@ -258,7 +257,7 @@ class ParameterValuesTest {
 
         String frame = new String(HexFormat.of().parseHex(run.firstFrameOf("server")), StandardCharsets.ISO_8859_1);
         assertTrue(frame.matches("(?s)" + answer), frame);
-        assertEquals(0, Iterables.getLast(readings(run)).ahead(), 0.005);
+        assertEquals(0, readings(run).getLast().ahead(), 0.005);
     }
 
     @ParameterizedTest
@@ -280,7 +279,7 @@ class ParameterValuesTest {
                         .orElseThrow()
                         .node()
                         .host());
-        assertEquals(2, Iterables.getLast(readings(run)).ahead(), 0.02);
+        assertEquals(2, readings(run).getLast().ahead(), 0.02);
     }
 
     // ---- Bitcoin
@@ -378,7 +377,7 @@ class ParameterValuesTest {
 
         Multiset<Integer> counts = HashMultiset.create(refreshed);
         assertEquals(Set.of(16, 24, 40), counts.elementSet());
-        counts.forEachEntry((start, count) -> assertEquals(100, count, 4 * 8.2));
+        counts.forEachEntry((_, count) -> assertEquals(100, count, 4 * 8.2));
         assertNotEquals(refreshedFingers("in-turn"), refreshed);
     }
 

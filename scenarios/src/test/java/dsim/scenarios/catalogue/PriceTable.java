@@ -98,7 +98,7 @@ final class PriceTable {
         try {
             new BellmanFordShortestPath<>(graph, 1e-13).getPaths(name(0));
             return false;
-        } catch (NegativeCycleDetectedException e) {
+        } catch (NegativeCycleDetectedException _) {
             return true;
         }
     }

@@ -152,8 +152,8 @@ class PriceTablesIT {
     }
 
     private static void assertAnswers(PriceTable table, List<JsonNode> reports) {
-        boolean mustFind = table.hasCycle(price -> 1e-6);
-        boolean mayFind = mustFind || table.hasCycle(price -> 1e-13);
+        boolean mustFind = table.hasCycle(_ -> 1e-6);
+        boolean mayFind = mustFind || table.hasCycle(_ -> 1e-13);
         for (JsonNode report : reports) {
             assertTrue(report.path("exchanges").isEmpty() ? !mustFind : mayFind, answer(report));
         }

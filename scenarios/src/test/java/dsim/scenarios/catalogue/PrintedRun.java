@@ -62,7 +62,7 @@ record PrintedRun(JsonNode json) {
                 .filter(sentence -> sentence.contains(word))
                 .toList();
         assertEquals(1, found.size(), json.get("answer")::toString);
-        return found.get(0);
+        return found.getFirst();
     }
 
     /** The numbers in a text, separated by spaces. */

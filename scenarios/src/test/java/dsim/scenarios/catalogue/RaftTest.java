@@ -41,7 +41,7 @@ class RaftTest {
     void theTimeWithoutALeaderLastsBeyondTheLastEvent() {
         RunResult run = run("{at: 3s, crash: all}");
 
-        assertEquals(run.roles().get(0).atNanos() / 1e9 + 7, leaderless(run), 1e-9);
+        assertEquals(run.roles().getFirst().atNanos() / 1e9 + 7, leaderless(run), 1e-9);
     }
 
     @SeededTest(seeds = 100)

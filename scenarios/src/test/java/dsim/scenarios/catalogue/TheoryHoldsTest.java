@@ -115,7 +115,7 @@ class TheoryHoldsTest {
                 TOTAL,
                 new Claim(
                         "election (\\d+) at .* = (\\d+) messages",
-                        (said, run) -> ((Value.Total) Iterables.getLast(election(run, said[0])))
+                        (said, run) -> ((Value.Total) election(run, said[0]).getLast())
                                 .value()
                                 .orElseThrow()
                                 .equals(new Value.Quantity(said[1], 0, ""))));
@@ -194,7 +194,7 @@ class TheoryHoldsTest {
                     """,
                 new Claim(
                         "off by at most",
-                        (said, run) -> parts(run, "clock.error").getOrDefault("largest", Double.NaN)
+                        (_, run) -> parts(run, "clock.error").getOrDefault("largest", Double.NaN)
                                 <= parts(run, "clock.error").getOrDefault("largest-bound", Double.NaN)));
     }
 

@@ -79,7 +79,7 @@ class WhatIfTest {
         for (Group group : written.groups()) {
             if (group.name().equals(lab.group)) {
                 changes.add("nodes." + lab.group + ".count=" + 3 * group.size());
-                String first = group.addresses().get(0).host();
+                String first = group.addresses().getFirst().host();
                 String middle = group.addresses().get(group.size() / 2).host();
                 changes.add("faults=[{at: %s, for: 2s, crash: %s}]".formatted(lab.late, middle));
                 changes.add("nodes.%s.start=%s".formatted(middle, lab.late));
@@ -89,7 +89,7 @@ class WhatIfTest {
                     changes.add("nodes." + lab.group + (lab.fewer == 0 ? "=" : ".count=" + lab.fewer));
                 }
             }
-            changes.add(crash(lab.early, group.addresses().get(0).host()));
+            changes.add(crash(lab.early, group.addresses().getFirst().host()));
             changes.add(crash(lab.late, group.addresses().get(group.size() / 2).host()));
         }
         if (lab.scenario.matches("(ring|gcd-birthday).*")) { // p5 starts the election, and student5 joins last

@@ -64,7 +64,7 @@ class AlphaReportTest {
     void beginsWithTheDiscreteFitWithoutAnExactLaw() {
         String text = measure(PREFERENTIAL + "--seeds 1..5 --brief --sizes 21 --list-limit 10");
 
-        PrintedAlpha.in(text).get(0).assertIs(rows().get(0), "alphaShown");
+        PrintedAlpha.in(text).getFirst().assertIs(rows().get(0), "alphaShown");
         assertThat(text).doesNotContain("exact");
     }
 
@@ -93,7 +93,7 @@ class AlphaReportTest {
         List<PrintedAlpha> printed = PrintedAlpha.in(measure("tree.txt --edges --bootstrap 40"));
 
         assertThat(printed).hasSize(1);
-        printed.get(0).assertIs(rows().get(0), "alpha");
+        printed.getFirst().assertIs(rows().get(0), "alpha");
     }
 
     @ParameterizedTest
@@ -184,7 +184,7 @@ class AlphaReportTest {
                 .results()
                 .toList();
         assertThat(quoted).extracting(each -> each.group(2)).containsExactly("100");
-        assertThat(Double.parseDouble(quoted.get(0).group(1)))
+        assertThat(Double.parseDouble(quoted.getFirst().group(1)))
                 .isCloseTo(capped.required("alphaUsual").asDouble(), within(0.005));
     }
 

@@ -66,7 +66,7 @@ class BoxFiguresTest {
     }
 
     private String caption() throws Exception {
-        return elements("desc").get(0).getTextContent();
+        return elements("desc").getFirst().getTextContent();
     }
 
     private double coordinate(String axis, String text) throws Exception {
@@ -198,7 +198,7 @@ class BoxFiguresTest {
 
     private static List<String> levelAbove(List<String> level) {
         return Lists.partition(level, 2).stream()
-                .map(pair -> parent(pair.get(0), pair.get(pair.size() - 1)))
+                .map(pair -> parent(pair.getFirst(), pair.getLast()))
                 .toList();
     }
 
@@ -234,14 +234,14 @@ class BoxFiguresTest {
             path.add(name + ": " + start(old.get(index)) + " → " + start(hash));
             boolean isAlone = (index ^ 1) == old.size();
             String box = isAlone ? start(hash) + " again" : "sibling " + start(sibling);
-            boolean isRight = coordinate("x", box) > coordinate("x", path.get(path.size() - 1));
+            boolean isRight = coordinate("x", box) > coordinate("x", path.getLast());
             assertThat(isRight).isEqualTo(index % 2 == 0);
             assertThat(texts().get(texts().indexOf(box) + 1).equals("(new coinbase)"))
                     .isEqualTo((index ^ 1) == 0);
             hash = isRight ? parent(hash, sibling) : parent(sibling, hash);
             old = levelAbove(old);
         }
-        path.add("merkle root: " + start(old.get(0)) + " → " + start(hash));
+        path.add("merkle root: " + start(old.getFirst()) + " → " + start(hash));
         assertThat(hash)
                 .isEqualTo(report.get("tampering").get("new-merkle-root").asString());
         assertThat(texts()).containsSubsequence(path);

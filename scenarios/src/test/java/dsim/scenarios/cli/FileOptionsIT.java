@@ -185,7 +185,7 @@ class FileOptionsIT {
     @Test
     void anEditedFigureInAFolderSurvives() throws IOException {
         dsim("run small.yaml --svg figures/").assertSays(0);
-        Path figure = filesIn(directory.resolve("figures")).get(0);
+        Path figure = filesIn(directory.resolve("figures")).getFirst();
         String edited = Files.readString(figure) + MINE;
         Files.writeString(figure, edited);
 

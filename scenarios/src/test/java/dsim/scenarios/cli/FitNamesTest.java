@@ -83,7 +83,7 @@ class FitNamesTest {
         return Tally.of(run.at("/metrics/overlay.degrees").properties().stream()
                 .filter(part -> part.getKey().matches("[0-9]+"))
                 .flatMapToInt(
-                        part -> IntStream.range(0, part.getValue().asInt()).map(any -> Integer.parseInt(part.getKey())))
+                        part -> IntStream.range(0, part.getValue().asInt()).map(_ -> Integer.parseInt(part.getKey())))
                 .toArray());
     }
 }

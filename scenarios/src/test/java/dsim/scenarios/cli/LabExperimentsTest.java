@@ -180,7 +180,7 @@ class LabExperimentsTest {
             shell.run("run", name, "--help").assertSays(ExitCode.OK, commands);
             shell.run("explain", name, "--brief").assertSays(ExitCode.OK, commands);
             shell.run("run", name, "--amount", "1000")
-                    .assertSays(ExitCode.USAGE, lab.inputs().get(0).option(), "--help");
+                    .assertSays(ExitCode.USAGE, lab.inputs().getFirst().option(), "--help");
         }
     }
 

@@ -38,10 +38,8 @@ final class LoggedChoices {
                     degreesAtStart.put(peer, degrees);
                 } else if (subject.startsWith("NeighboursAdded")) {
                     for (int other : peersIn(subject)) {
-                        neighbours.computeIfAbsent(peer, key -> new HashSet<>()).add(other);
-                        neighbours
-                                .computeIfAbsent(other, key -> new HashSet<>())
-                                .add(peer);
+                        neighbours.computeIfAbsent(peer, _ -> new HashSet<>()).add(other);
+                        neighbours.computeIfAbsent(other, _ -> new HashSet<>()).add(peer);
                     }
                 }
             }

@@ -119,7 +119,7 @@ class OneValueTest {
         assertEquals(Double.parseDouble(row.group(2)), json.path(shown).asDouble(0), 0.0051);
         assertEquals(json.hasNonNull(shown + "Low"), row.group(3) != null);
         if (row.group(3) != null) {
-            PrintedAlpha.in(row.group(1)).get(0).assertIs(json, shown);
+            PrintedAlpha.in(row.group(1)).getFirst().assertIs(json, shown);
         }
         assertEquals(row.group(4), json.get("alphaShownFit").asString());
         assertEquals(json.get(shown).asDouble(), firstAlpha(read("r.csv")), 1e-4);

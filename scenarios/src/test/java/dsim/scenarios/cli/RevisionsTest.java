@@ -56,7 +56,7 @@ class RevisionsTest {
                         "alarm",
                         Config.class,
                         Ring.class,
-                        (group, context) -> new Alarm(context, Duration.ofMillis(delayMillis)))
+                        (_, context) -> new Alarm(context, Duration.ofMillis(delayMillis)))
                 .summary("rings once")
                 .metric(new Aggregate<>(MessageCounts::new)
                         .metric(
@@ -112,7 +112,7 @@ class RevisionsTest {
                 .check(
                         "ready",
                         "the alarm is ready",
-                        run -> Condition.of(new MessageCounts(), any -> holds, any -> "1 alarm"));
+                        _ -> Condition.of(new MessageCounts(), _ -> holds, _ -> "1 alarm"));
     }
 
     @Test

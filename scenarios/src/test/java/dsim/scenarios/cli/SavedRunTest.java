@@ -367,7 +367,7 @@ class SavedRunTest {
                 .toList();
 
         assertEquals(1, lines.size(), lines::toString);
-        assertEquals(lines.get(0).indexOf("electing"), lines.get(0).lastIndexOf("electing"), lines::toString);
+        assertEquals(lines.getFirst().indexOf("electing"), lines.getFirst().lastIndexOf("electing"), lines::toString);
     }
 
     @Test

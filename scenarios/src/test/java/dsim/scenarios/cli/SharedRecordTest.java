@@ -40,7 +40,7 @@ class SharedRecordTest {
 
         List<String> replay = story(dsim("replay saved " + form));
 
-        assertTrue(replay.get(0).startsWith("identical: "), replay.get(0));
+        assertTrue(replay.getFirst().startsWith("identical: "), replay.getFirst());
         assertEquals(story(run), replay.subList(1, replay.size()));
     }
 

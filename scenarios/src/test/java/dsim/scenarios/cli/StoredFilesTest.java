@@ -190,7 +190,7 @@ class StoredFilesTest {
 
     /** Resolves a path. At the first use of a release's folder, it copies that release. The folder {@code now} gets a new run. */
     private synchronized Path provide(String path) {
-        String folder = Splitter.on('/').splitToList(path).get(0);
+        String folder = Splitter.on('/').splitToList(path).getFirst();
         Path source = Path.of("src/test/resources/releases", folder, "files");
         if (Files.notExists(directory.resolve(folder))) {
             if (folder.equals("now")) {

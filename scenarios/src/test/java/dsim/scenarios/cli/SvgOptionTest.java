@@ -47,7 +47,7 @@ class SvgOptionTest {
         @Override
         public ImmutableList<Algorithm<?, ?, ?>> algorithms() {
             return ImmutableList.of(Algorithm.<Options, Nothing, Nothing>named(
-                            "idle", Options.class, Nothing.class, group -> context -> (from, message) -> {})
+                            "idle", Options.class, Nothing.class, _ -> _ -> (_, _) -> {})
                     .summary("does nothing")
                     .build());
         }
@@ -58,7 +58,7 @@ class SvgOptionTest {
                     "own",
                     "has --svg",
                     Options.class,
-                    (given, trials) ->
+                    (given, _) ->
                             Document.of("Own", Status.NONE, "", List.of(Answer.of("It is " + given.svg() + ".")))));
         }
     }

@@ -70,7 +70,7 @@ class TextbookBullyLawTest {
     }
 
     private static int firstSurvivor(List<Integer> ids, List<Integer> ranking) {
-        return ids.get(ids.get(0).equals(ranking.get(0)) ? 1 : 0);
+        return ids.get(ids.getFirst().equals(ranking.getFirst()) ? 1 : 0);
     }
 
     private void assertEachStarter(String options, List<Integer> ranking) {
@@ -117,7 +117,7 @@ class TextbookBullyLawTest {
         boolean returns = time.contains("+");
         // After an outage that ends before 1 s, the lab crashes the coordinator again.
         boolean coordinatorReturns = returns && !time.equals("100ms+200ms");
-        for (String target : List.of("leader", "p" + ranking.get(0))) {
+        for (String target : List.of("leader", "p" + ranking.getFirst())) {
             assertCrash(options + " --crash " + target + "@" + time, ranking, coordinatorReturns ? 0 : 1, !returns);
         }
         if (ranking.size() > 3 || returns) { // otherwise, a lone survivor has nobody to agree with

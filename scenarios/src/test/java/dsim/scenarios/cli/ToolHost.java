@@ -17,7 +17,7 @@ final class ToolHost {
     private ToolHost() {}
 
     public static void main(String[] args) {
-        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
+        Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
             thrown.printStackTrace();
             System.exit(1);
         });

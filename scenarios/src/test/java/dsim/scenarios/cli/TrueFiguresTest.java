@@ -127,7 +127,7 @@ class TrueFiguresTest {
                 .filteredOn(line -> line.hasAttribute("stroke-width"))
                 .singleElement()
                 .satisfies(line -> assertThat(figure.timeAt(Figure.number(line, "x1")))
-                        .isCloseTo(figure.bars("p2").get(0).get(0), within(0.06)));
+                        .isCloseTo(figure.bars("p2").getFirst().getFirst(), within(0.06)));
     }
 
     @ParameterizedTest

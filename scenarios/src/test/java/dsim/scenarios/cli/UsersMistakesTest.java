@@ -99,7 +99,7 @@ class UsersMistakesTest {
 
     private Shell.Said inNewJvm(String command, String... options) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(options));
-        words.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(
                 List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         words.addAll(List.of(arguments(command)));

@@ -67,7 +67,7 @@ class CheckTraitsTest {
 
     private String ownerOf(String check, String groups) {
         ExpectationSpec claim =
-                read(groups, "finally: " + check).orThrow().claims().get(0);
+                read(groups, "finally: " + check).orThrow().claims().getFirst();
         return ((ExpectationSpec.Finally) claim).check().algorithm().name();
     }
 

@@ -226,11 +226,12 @@ class RecordSearchTest {
         String run = shell.run("run", SCENARIO, "--out", "in/ada", "--json").out();
         List<?> sentences = (List<?>) JsonReader.object(run).get("answer");
 
-        String answer = String.valueOf(rows(verify("in")).get(0).get("answer"));
+        String answer = String.valueOf(rows(verify("in")).getFirst().get("answer"));
 
         assertThat(answer).startsWith("At the end, p9 leads."); // the highest of ten nodes has crashed
         assertThat(sentences).isNotEmpty().allMatch(sentence -> answer.contains(sentence.toString()));
-        assertThat(Files.readAllLines(directory.resolve("verified.csv")).get(0)).endsWith(",reason,answer");
+        assertThat(Files.readAllLines(directory.resolve("verified.csv")).getFirst())
+                .endsWith(",reason,answer");
         shell.run("replay", "in", "--against", SCENARIO, "--details").assertSays(ExitCode.OK, "p9 leads");
     }
 

@@ -59,7 +59,7 @@ class StalledRunTest {
                 Optional.empty());
         Grading.Plan plan = new Grading.Plan(ImmutableList.of(Seed.of(1)), false, Duration.ofHours(1));
         try (Journal journal = Journal.open(directory.resolve("runs"), new Build("1", "1"), true)) {
-            Grading grading = new Grading(plan, journal, Ticker.systemTicker(), this::stallOnce, remark -> {});
+            Grading grading = new Grading(plan, journal, Ticker.systemTicker(), this::stallOnce, _ -> {});
 
             assertThrows(StalledException.class, () -> grading.markReference(work, VARIATIONS));
             hasStalled = false;
@@ -78,6 +78,6 @@ class StalledRunTest {
                 scenario("finally: two-leaders").draft().orElseThrow(), Seed.of(1), "hunt");
 
         assertThrows(
-                StalledException.class, () -> ScenarioShrinker.shrink(first, this::stallOnce, () -> false, size -> {}));
+                StalledException.class, () -> ScenarioShrinker.shrink(first, this::stallOnce, () -> false, _ -> {}));
     }
 }

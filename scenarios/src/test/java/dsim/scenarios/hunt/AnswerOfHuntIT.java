@@ -3,7 +3,6 @@ package dsim.scenarios.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.Iterables;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.run.RunResult;
@@ -79,7 +78,7 @@ class AnswerOfHuntIT {
 
         String removed =
                 Files.readString(directory.resolve("hunt-s-1.yaml")).replaceAll("(?s).*without: \\[(p.)].*", "$1");
-        assertTrue(Iterables.getLast(answer).contains(removed), answer + removed);
+        assertTrue(answer.getLast().contains(removed), answer + removed);
         assertEquals(1, lab.dsim("run hunt-s-1.yaml").exitCode());
         lab.write("p.py", ELECTION.formatted(1));
         assertEquals(0, lab.dsim("run hunt-s-1.yaml").exitCode());

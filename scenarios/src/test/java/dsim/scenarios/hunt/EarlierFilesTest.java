@@ -33,7 +33,7 @@ class EarlierFilesTest {
         assertEquals("edited", Files.readString(file));
         assertEquals(
                 "format: 1",
-                Files.readAllLines(directory.resolve(name + "-2.yaml")).get(0));
+                Files.readAllLines(directory.resolve(name + "-2.yaml")).getFirst());
         assertFalse(Files.exists(directory.resolve(name + "-3.yaml")));
     }
 

@@ -29,7 +29,7 @@ class FailureTest {
         Failure swapped =
                 failure.in(run("p1", "{at: 20s, for: 1ms, crash: p4}", check)).orElseThrow();
 
-        assertNotEquals(failure.nodes().get(0), swapped.nodes().get(0));
+        assertNotEquals(failure.nodes().getFirst(), swapped.nodes().getFirst());
         assertEquals(Optional.empty(), failure.in(run("p2", "", check)));
     }
 

@@ -34,7 +34,7 @@ class InvolvedNodesTest {
     @Test
     void areAllCrashedNodesEvenIfTheTextNamesOnlySome() {
         FaultReport.Line crash =
-                run("crash: [p1, p2, p3, p4, p5, leader]").ledger().lines().get(0);
+                run("crash: [p1, p2, p3, p4, p5, leader]").ledger().lines().getFirst();
 
         assertEquals(List.of("p1", "p2", "p3", "p4", "p5", "p14"), Lists.transform(crash.nodes(), Address::host));
     }
@@ -44,13 +44,13 @@ class InvolvedNodesTest {
         RunResult result = run("partition: {of: p, into: 2}");
 
         List<String> highest = Lists.transform(
-                result.ledger().lines().get(0).parts(),
-                part -> part.get(part.size() - 1).host());
-        String trail = FailureStory.in(result).get(0).toString();
+                result.ledger().lines().getFirst().parts(),
+                part -> part.getLast().host());
+        String trail = FailureStory.in(result).getFirst().toString();
         assertEquals(2, highest.size());
         assertEquals(
                 highest.stream().sorted().toList(),
-                result.verdicts().get(0).involved().stream()
+                result.verdicts().getFirst().involved().stream()
                         .map(Address::host)
                         .sorted()
                         .toList());

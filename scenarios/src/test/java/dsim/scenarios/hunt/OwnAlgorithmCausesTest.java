@@ -41,11 +41,11 @@ class OwnAlgorithmCausesTest {
 
     private Shell.Said run(String metric) throws IOException {
         Algorithm<Config, Word, Word> quiet = Algorithm.<Config, Word, Word>named(
-                        "quiet", Config.class, Word.class, (group, context) -> new Quiet())
+                        "quiet", Config.class, Word.class, (_, _) -> new Quiet())
                 .summary("says nothing")
-                .transport(config -> RecordTransport.datagram(Word.class))
+                .transport(_ -> RecordTransport.datagram(Word.class))
                 .metric("per-crash", MetricDefinition.Unit.COUNT, "six, divided by the crashes", PerCrash::new)
-                .answer(metrics -> ANSWER)
+                .answer(_ -> ANSWER)
                 .build();
         Files.writeString(
                 directory.resolve("own.yaml"),

@@ -51,7 +51,7 @@ class PlantedBugsTest {
         for (Bug bug : EnumSet.complementOf(EnumSet.of(Bug.NONE))) {
             Scenario scenario = scenario(bug, chaos);
             for (int trial = 0; trial < TRIALS; trial++) {
-                failing(scenario, 1 + trial * SEEDS, SEEDS).findFirst().ifPresent(seed -> found.add(bug));
+                failing(scenario, 1 + trial * SEEDS, SEEDS).findFirst().ifPresent(_ -> found.add(bug));
             }
         }
         return found;

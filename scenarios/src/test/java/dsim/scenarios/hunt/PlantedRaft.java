@@ -94,7 +94,7 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
             .summary("Raft with a planted bug")
             .history(Linearizable.Model.MAP)
             .role("leader", "believes that it leads", Leaders::new)
-            .check("agreement", "all nodes commit the same entries", run -> Property.agreement())
+            .check("agreement", "all nodes commit the same entries", _ -> Property.agreement())
             .check("one-leader-per-term", "no term has two leaders", run -> Property.oneLeaderPerTerm(run.nodes()))
             .build();
 
@@ -315,7 +315,7 @@ final class PlantedRaft implements Actor<PlantedRaft.Message, PlantedRaft.Timer>
     }
 
     private int lastTerm() {
-        return log.get(log.size() - 1).term();
+        return log.getLast().term();
     }
 
     private void save() {

@@ -65,6 +65,6 @@ class ArbitrageCsvIT {
                 .map(row -> row.split(",", -1))
                 .toList();
         assertEquals(List.of(cycle), rows.stream().map(cells -> cells[1]).toList());
-        assertEquals(factor, Double.parseDouble(rows.get(0)[2]), 1e-8);
+        assertEquals(factor, Double.parseDouble(rows.getFirst()[2]), 1e-8);
     }
 }

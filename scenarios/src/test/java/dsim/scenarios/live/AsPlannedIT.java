@@ -74,7 +74,7 @@ class AsPlannedIT {
     }
 
     private static List<String> leaders(RunResult result) {
-        return Lists.transform(result.roles().reverse().get(0).holders(), Address::host);
+        return Lists.transform(result.roles().reversed().getFirst().holders(), Address::host);
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ class AsPlannedIT {
                         params);
         RunResult simulated = ScenarioRun.of(Scenario.parse(yaml));
 
-        RunResult live = live(yaml, event -> {});
+        RunResult live = live(yaml, _ -> {});
 
         assertEquals(Status.PASS, live.outcome());
         assertEquals(List.of("p3"), leaders(live));
@@ -115,7 +115,7 @@ class AsPlannedIT {
             faults: [{at: 10ms, crash: leader}]
             workload: [{at: 20ms, do: elect, node: p1}]
             expect: [{eventually: leader-agreed, after: crash}]
-            """, event -> {});
+            """, _ -> {});
 
         assertEquals(Status.PASS, live.outcome());
         assertEquals(List.of("p3"), leaders(live));
@@ -241,7 +241,7 @@ class AsPlannedIT {
             RunResult result = run.carryOut(Optional.of(Duration.ofMillis(100))).run();
 
             assertEquals(Status.VACUOUS, result.outcome());
-            assertTrue(result.verdicts().get(0).advice().contains("900"), result.verdicts()::toString);
+            assertTrue(result.verdicts().getFirst().advice().contains("900"), result.verdicts()::toString);
         }
     }
 }

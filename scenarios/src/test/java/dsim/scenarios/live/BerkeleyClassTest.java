@@ -66,7 +66,7 @@ class BerkeleyClassTest {
         Random random = new Random(seed.toString().hashCode());
         List<Integer> offsets = random.ints(30, -600, 600).boxed().toList();
 
-        assertEquals(Set.of(), accusers("", slaves(offsets, i -> random.nextInt(60_000))));
+        assertEquals(Set.of(), accusers("", slaves(offsets, _ -> random.nextInt(60_000))));
     }
 
     /** Newcomer i moves the average of i + 2 clocks by 100 s, up and down in turn. Only the quiet rounds between them tell this from a wrong sign. */

@@ -73,7 +73,7 @@ class ChronyIT {
                 try {
                     socket.receive(new DatagramPacket(new byte[48], 48));
                     return;
-                } catch (SocketTimeoutException e) {
+                } catch (SocketTimeoutException _) {
                     // chrony is still starting
                 }
             }

@@ -43,7 +43,7 @@ class ClassResultsTest {
 
     @Test
     void raftNodesNameTheirLeaderAndTheCommittedEntries() {
-        Classroom classroom = classroom(Classroom.lab("raft-leader-crash", "nodes.n.count=3"), event -> {});
+        Classroom classroom = classroom(Classroom.lab("raft-leader-crash", "nodes.n.count=3"), _ -> {});
 
         List<String> results = runTogether(classroom, Duration.ofSeconds(15)).values().stream()
                 .map(Classroom::localResult)
@@ -64,7 +64,7 @@ class ClassResultsTest {
 
     @Test
     void aLoneRaftNodeKnowsNoLeader() {
-        Classroom classroom = classroom(Classroom.lab("raft-leader-crash"), event -> {});
+        Classroom classroom = classroom(Classroom.lab("raft-leader-crash"), _ -> {});
 
         classroom.start("n1");
         classroom.pass(Duration.ofSeconds(5));
@@ -74,7 +74,7 @@ class ClassResultsTest {
 
     @Test
     void aRingNodeFindsTheLeaderOfAnElectionThatHasSkippedIt() {
-        Classroom classroom = classroom(Classroom.lab("ring-process-five-starts"), event -> {});
+        Classroom classroom = classroom(Classroom.lab("ring-process-five-starts"), _ -> {});
 
         // The lap begins at p5 after 1 s, and waits 500 ms at each of p6, p7, p1, p2, p3 and p4.
         classroom.start("p5");
@@ -87,7 +87,7 @@ class ClassResultsTest {
 
     @Test
     void chordFormsARingWithAProcessThatDrawsByAddressAndNamesThatProcess() {
-        Classroom classroom = classroom(Classroom.lab("chord-lab", "nodes.n.count=3"), event -> {});
+        Classroom classroom = classroom(Classroom.lab("chord-lab", "nodes.n.count=3"), _ -> {});
 
         classroom.start("n1");
         classroom.start("n2", Classroom.lab("chord-lab", "nodes.n.count=3", "nodes.n.params.draws-by-name=false"));
@@ -128,8 +128,7 @@ class ClassResultsTest {
     void aGossipPeerWarnsOnlyOfASleepOfMoreThanThreeLivenessPeriods() {
         List<List<String>> blamed = new ArrayList<>();
         for (int seconds : List.of(25, 40)) {
-            Classroom classroom =
-                    classroom(Classroom.lab("gossip-lab", "nodes.peer.count=2", "faults=[]"), event -> {});
+            Classroom classroom = classroom(Classroom.lab("gossip-lab", "nodes.peer.count=2", "faults=[]"), _ -> {});
             classroom.nodes().forEach(node -> {
                 classroom.start(node);
                 classroom.pass(Duration.ofSeconds(1));

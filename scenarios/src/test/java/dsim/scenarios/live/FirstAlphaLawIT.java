@@ -105,7 +105,7 @@ class FirstAlphaLawIT {
                 if (caller.getInputStream().read(request) > 0 && Character.isDigit(request[0])) {
                     caller.getOutputStream().write(list.getBytes(UTF_8));
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // The caller has left, or the test is over.
             }
         }

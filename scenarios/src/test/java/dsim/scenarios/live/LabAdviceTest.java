@@ -29,7 +29,7 @@ class LabAdviceTest {
     private static <C extends Record> AdvisingObserver observer(AlgorithmDefinition<C, ?, ?> algorithm) {
         return (AdvisingObserver) observer(
                 ModeOptions.record(algorithm.config(), ImmutableMap.of()),
-                algorithm.liveModes().get(0));
+                algorithm.liveModes().getFirst());
     }
 
     private static <C extends Record, O extends Record> LiveObserver observer(
@@ -40,7 +40,7 @@ class LabAdviceTest {
     private static <C extends Record> LiveObserver observerOf(Group group, AlgorithmDefinition<C, ?, ?> algorithm) {
         return observer(
                 algorithm.config().cast(group.program().config()),
-                algorithm.liveModes().get(0));
+                algorithm.liveModes().getFirst());
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class LabAdviceTest {
     private static List<String> warningsOfStudent(Scenario bots, Scenario student) {
         ImmutableList<Group> groups = ImmutableList.of(
                 bots.groups().get(0), bots.groups().get(1), student.groups().get(2));
-        AdvisingObserver observer = observer(groups.get(0).algorithm());
+        AdvisingObserver observer = observer(groups.getFirst().algorithm());
         ScenarioRun.evaluate(
                 new Scenario(
                         bots.name(),
@@ -150,7 +150,7 @@ class LabAdviceTest {
     }
 
     private static Set<String> warningsDuring(Scenario scenario) {
-        AdvisingObserver observer = observer(scenario.groups().get(0).algorithm());
+        AdvisingObserver observer = observer(scenario.groups().getFirst().algorithm());
         Set<String> warnings = new LinkedHashSet<>();
         ScenarioRun.evaluate(scenario, event -> {
             observer.on(event);

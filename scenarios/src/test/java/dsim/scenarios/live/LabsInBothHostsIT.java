@@ -205,7 +205,7 @@ class LabsInBothHostsIT {
             RunResult result = run.carryOut(reading.orThrow().stop().at()).run();
 
             assertEquals(Status.PASS, result.outcome());
-            assertTrue(result.verdicts().get(0).isVacuous());
+            assertTrue(result.verdicts().getFirst().isVacuous());
             assertEquals(List.of(), result.theory());
         }
     }
@@ -214,7 +214,7 @@ class LabsInBothHostsIT {
         String yaml = "stop: {at: " + 4 * millis + "ms}\nnetwork: {latency: 1ms}\n"
                 + lab.yaml.replace("SOON", millis + "ms").replace("LATER", 2 * millis + "ms");
         ParseResult reading = new ScenarioReader(REGISTRY)
-                .read("lab.yaml", name -> yaml.getBytes(StandardCharsets.UTF_8), Overrides.none());
+                .read("lab.yaml", _ -> yaml.getBytes(StandardCharsets.UTF_8), Overrides.none());
         Traffic simulated = new Traffic(lab);
         Traffic live = new Traffic(lab);
         assertEquals(

@@ -160,7 +160,7 @@ class LiveArrowsLawIT {
             Arrow chosen = arrived.get(i * arrived.size() / INSTANTS);
             // The export moves simultaneous events apart by nanoseconds, and steps are microseconds apart.
             // An odd time is no whole millisecond, which would include later events.
-            long nanos = (chosen.arrivalNanos().get(0) - 1000) | 1;
+            long nanos = (chosen.arrivalNanos().getFirst() - 1000) | 1;
             Multiset<String> expected = HashMultiset.create();
             arrived.stream()
                     .filter(arrow -> arrow.sentNanos() <= nanos)

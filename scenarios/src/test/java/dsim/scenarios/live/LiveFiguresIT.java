@@ -75,9 +75,8 @@ class LiveFiguresIT {
                 .asDouble();
         Figure chart = figure("client.svg");
         List<Element> paths = chart.all("path");
-        double markY =
-                Double.parseDouble(paths.get(paths.size() - 1).getAttribute("d").split("[ m]", -1)[1]);
-        double zeroY = Figure.number(chart.all("line").get(0), "y1");
+        double markY = Double.parseDouble(paths.getLast().getAttribute("d").split("[ m]", -1)[1]);
+        double zeroY = Figure.number(chart.all("line").getFirst(), "y1");
         double pixelsPerSecond =
                 (Figure.number(chart.text("1000"), "y") - Figure.number(chart.text("3000"), "y")) / 2000;
         assertThat((zeroY - markY) / pixelsPerSecond).isCloseTo(correction, within(10.0));

@@ -53,7 +53,7 @@ class ScenarioExportIT {
                 .results()
                 .map(match -> match.group(1))
                 .forEach(each -> {
-                    if (all.isEmpty() || !all.get(all.size() - 1).equals(each)) {
+                    if (all.isEmpty() || !all.getLast().equals(each)) {
                         all.add(each);
                     }
                 });

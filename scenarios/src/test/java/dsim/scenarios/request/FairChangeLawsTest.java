@@ -90,7 +90,7 @@ class FairChangeLawsTest {
     @ParameterizedTest
     @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void anAddedFaultLeavesThePastOfEveryLabUnchanged(String lab) {
-        String node = largestGroup(lab).addresses().get(0).host();
+        String node = largestGroup(lab).addresses().getFirst().host();
 
         for (String chaos : List.of("", " --set chaos.storm=true")) {
             assertSamePast(lab + chaos + " --until 10s", "--partition " + node + "@9s+1s", 9);

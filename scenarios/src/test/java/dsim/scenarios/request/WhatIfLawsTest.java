@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dsim.random.Seed;
 import dsim.scenarios.cli.console.ExitCode;
@@ -100,7 +99,7 @@ class WhatIfLawsTest {
     @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void twoStepsEqualOneStepInEveryLab(String lab) throws IOException {
         Group group = Collections.max(scenario(lab).groups().reverse(), Comparator.comparingInt(Group::size));
-        String node = group.count().isPresent() ? group.addresses().get(0).host() : group.name();
+        String node = group.count().isPresent() ? group.addresses().getFirst().host() : group.name();
         List<String> options = Lists.newArrayList(
                 "--nodes " + group.name() + "=" + Math.min(group.size() + 1, 9),
                 "--loss 1%",
@@ -155,7 +154,7 @@ class WhatIfLawsTest {
 
         assertEquals(
                 Duration.ofSeconds(seconds),
-                request.read().orThrow().faults().entries().get(0).at());
+                request.read().orThrow().faults().entries().getFirst().at());
     }
 
     /** Under loss, false alarms make the count grow with time. An outage of a microsecond between two messages changes nothing. */
@@ -180,8 +179,7 @@ class WhatIfLawsTest {
     @ParameterizedTest
     @MethodSource("dsim.scenarios.testkit.LabScenarios#all")
     void aHarmlessFaultChangesNoComparedNumberOfAnyLab(String lab) {
-        String node =
-                Iterables.getLast(scenario(lab).groups()).addresses().get(0).host();
+        String node = scenario(lab).groups().getLast().addresses().getFirst().host();
         dsim().run("run " + lab + " --out saved");
 
         JsonNode rows =
@@ -268,7 +266,7 @@ class WhatIfLawsTest {
         RunResult changed =
                 ScenarioRun.evaluate(scenario(name).withSeed(Seed.of(7)).until(Duration.ofSeconds(seconds)));
 
-        RunResult unchanged = Span.runBeside(changed, scenario(name), event -> {});
+        RunResult unchanged = Span.runBeside(changed, scenario(name), _ -> {});
 
         assertEquals(dsim().digest("run " + name + " " + end), unchanged.digest());
     }

@@ -48,7 +48,7 @@ class FaultKindsTest {
     }
 
     private static Fault faultOf(FaultKind kind) {
-        return exampleOf(kind).faults().entries().reverse().get(0).fault();
+        return exampleOf(kind).faults().entries().reversed().getFirst().fault();
     }
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class FaultKindsTest {
     @EnumSource
     void isToleratedLikeAKindThatReleasedAlgorithmsCanList(FaultKind kind) {
         FaultKind inherited = kind.toleratedAs();
-        Group group = exampleOf(kind).groups().get(0);
+        Group group = exampleOf(kind).groups().getFirst();
 
         assertTrue(inherited.compareTo(FaultKind.REORDER) <= 0, "let toleratedAs name an existing kind for " + kind);
         assertTrue(new Assumptions(group, Tolerance.of(inherited)).tolerates(kind, List.of()));

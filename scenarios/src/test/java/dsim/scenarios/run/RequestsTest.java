@@ -67,7 +67,7 @@ class RequestsTest {
                 List.of(done, refused, unanswered),
                 Stream.of(ClientRequest.Outcome.values()).map(run::requests).toList());
         assertEquals(
-                done > 0 && refused + unanswered == 0, run.verdicts().get(0).holds());
+                done > 0 && refused + unanswered == 0, run.verdicts().getFirst().holds());
         boolean isExplained = !run.ledger().lines().isEmpty()
                 && (done > 0 || run.scenario().workload().isEmpty());
         RunResult unchecked = ScenarioRun.of(Scenario.parse("{stop: {at: 10s}, " + yaml + "}"));

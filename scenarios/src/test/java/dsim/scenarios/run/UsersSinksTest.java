@@ -139,7 +139,7 @@ class UsersSinksTest {
     @ParameterizedTest
     @ValueSource(strings = {"always: rule", "finally: rule", "finally: rule, within: 1s", "eventually: rule"})
     void aCondition(String claim) {
-        run(builder -> builder.check("rule", "a rule", run -> probe), "expect: [{" + claim + "}]");
+        run(builder -> builder.check("rule", "a rule", _ -> probe), "expect: [{" + claim + "}]");
 
         assertReceivedAll();
     }
@@ -157,10 +157,10 @@ class UsersSinksTest {
 
         RunResult result = run(
                 builder -> builder.check(
-                        "rule", "a rule", run -> Condition.of(ended, state -> state.isOver, any -> "a state")),
+                        "rule", "a rule", _ -> Condition.of(ended, state -> state.isOver, _ -> "a state")),
                 "expect: [{" + claim + "}]");
 
-        assertEquals(holds, result.verdicts().get(0).holds());
+        assertEquals(holds, result.verdicts().getFirst().holds());
     }
 
     @Test
@@ -169,10 +169,10 @@ class UsersSinksTest {
                 builder -> builder.check(
                         "rule",
                         "a rule",
-                        run -> Condition.of(probe, any -> true, any -> "all is well")
+                        _ -> Condition.of(probe, _ -> true, _ -> "all is well")
                                 .judging("note", () -> 1)
                                 .advising("Send a note")
-                                .covering(List.of(), any -> true)),
+                                .covering(List.of(), _ -> true)),
                 "expect: [{always: rule}]");
 
         assertReceivedAll();
@@ -186,8 +186,8 @@ class UsersSinksTest {
                 builder -> builder.check(
                         "rule",
                         "a rule",
-                        (run, shared) -> Condition.reading(
-                                shared.of(aggregate), any -> true, any -> "all is well", any -> Optional.empty())),
+                        (_, shared) -> Condition.reading(
+                                shared.of(aggregate), _ -> true, _ -> "all is well", _ -> Optional.empty())),
                 "expect: [{always: rule}]");
 
         assertReceivedAll();
@@ -199,7 +199,7 @@ class UsersSinksTest {
                 builder -> builder.check(
                         "rule",
                         "a rule",
-                        run -> Condition.until(
+                        _ -> Condition.until(
                                 event -> {
                                     probe.on(event);
                                     return Optional.empty();
@@ -220,7 +220,7 @@ class UsersSinksTest {
 
     @Test
     void aReport() {
-        run(builder -> builder.report("notes", run -> probe), "");
+        run(builder -> builder.report("notes", _ -> probe), "");
 
         assertReceivedAll();
     }
@@ -230,7 +230,7 @@ class UsersSinksTest {
         RunResult result = run(builder -> builder.role("receiver", "has the last note", () -> probe), "");
 
         assertReceivedAll();
-        RoleChange last = result.roles().get(result.roles().size() - 1);
+        RoleChange last = result.roles().getLast();
         assertEquals(probe.holders(), last.holders());
         assertTrue(last.atNanos() <= 10_000_000, last::toString);
     }

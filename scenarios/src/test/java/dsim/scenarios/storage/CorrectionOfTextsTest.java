@@ -22,7 +22,7 @@ class CorrectionOfTextsTest {
         Files.writeString(directory.resolve("p.py"), "");
         Scenario scenario = new ScriptedNodes(directory).read("{stop: {at: 2s}, nodes: {p: {python: p.py}}}");
         Correction correction =
-                Correction.since(ImmutableMap.of("dsim", 45), scenario).get(0);
+                Correction.since(ImmutableMap.of("dsim", 45), scenario).getFirst();
 
         assertEquals(isExplained, correction.explains(new Results.Key(Results.CHECKS, check, "holds")));
     }

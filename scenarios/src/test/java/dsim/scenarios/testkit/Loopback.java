@@ -14,7 +14,7 @@ public final class Loopback {
         try {
             new ServerSocket(0, 1, InetAddress.getByName(host)).close();
             return host;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Assumptions.abort("this machine has no address " + host);
         }
     }

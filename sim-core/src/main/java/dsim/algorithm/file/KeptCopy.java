@@ -28,7 +28,7 @@ public record KeptCopy(Path original, Path path, boolean isNew) {
                         && Files.mismatch(copy, file) < 0) {
                     return new KeptCopy(file, copy, false);
                 }
-            } catch (FileAlreadyExistsException e) {
+            } catch (FileAlreadyExistsException _) {
                 // another command has just taken the name
             }
         }
@@ -38,7 +38,7 @@ public record KeptCopy(Path original, Path path, boolean isNew) {
     public boolean discardIfNeedless() {
         try {
             return Files.mismatch(path, original) < 0 && (!isNew || Files.deleteIfExists(path));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // a needless copy does no harm
         }
     }

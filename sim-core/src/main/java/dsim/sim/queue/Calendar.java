@@ -26,7 +26,7 @@ final class Calendar implements BucketRing.Consumer {
     Calendar(long nowNanos, int dayShift, int daysBits, int size) {
         this.days = new BucketRing(dayShift, 1 << daysBits, size);
         this.years = new BucketRing(dayShift + daysBits, 1 << daysBits, 0);
-        this.beyond = new EventHeap((a, b) -> false); // ties are sorted when their day is opened
+        this.beyond = new EventHeap((_, _) -> false); // ties are sorted when their day is opened
         this.size = size;
         this.day = (nowNanos >>> dayShift) - 1;
         this.year = yearOf(day);

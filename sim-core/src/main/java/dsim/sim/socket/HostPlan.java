@@ -16,6 +16,6 @@ public record HostPlan(ImmutableList<String> names, int port, Address self, bool
 
     /** The address that an actor would have on a real machine. */
     public static Address socket(ImmutableList<String> names, int port) {
-        return Address.of(names.isEmpty() ? Ipv4.LOOPBACK : names.get(0), port);
+        return Address.of(names.isEmpty() ? Ipv4.LOOPBACK : names.getFirst(), port);
     }
 }

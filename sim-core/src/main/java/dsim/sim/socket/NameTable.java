@@ -28,7 +28,7 @@ final class NameTable {
         String ip = names.stream()
                 .flatMap(name -> resolve(name).stream())
                 .findFirst()
-                .orElseGet(() -> unused(names.get(0)));
+                .orElseGet(() -> unused(names.getFirst()));
         names.forEach(name -> addresses.putIfAbsent(Ascii.toLowerCase(name), ip));
         return ip;
     }

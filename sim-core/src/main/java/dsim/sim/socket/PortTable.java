@@ -55,9 +55,9 @@ final class PortTable {
         if (others.stream().anyMatch(other -> other.excludes(binding))) {
             return false;
         }
-        others.add(0, binding);
+        others.addFirst(binding);
         users.remove(binding.local.port(), binding.host);
-        users.get(binding.local.port()).add(0, binding.host);
+        users.get(binding.local.port()).addFirst(binding.host);
         if (binding.reuse != Host.Reuse.IMPLICIT) {
             Address address = binding.isWildcard() ? Address.of(Ipv4.LOOPBACK, binding.local.port()) : binding.local;
             routes.put(new Destination(binding.kind, address), binding.host);

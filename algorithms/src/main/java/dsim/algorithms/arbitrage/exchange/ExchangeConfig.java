@@ -113,7 +113,7 @@ public record ExchangeConfig(
     /** Selects the pairs to follow. */
     public Predicate<Pair> selection() {
         if (isAll()) {
-            return pair -> true;
+            return _ -> true;
         }
         Set<Currency> named = namedCurrencies();
         return named.isEmpty()

@@ -102,7 +102,7 @@ final class KrakenCodec extends ExchangeCodec {
     }
 
     private static ExchangeMessage status(List<JsonObject> data) {
-        String system = data.isEmpty() ? ONLINE : data.get(0).getString("system", ONLINE);
+        String system = data.isEmpty() ? ONLINE : data.getFirst().getString("system", ONLINE);
         return system.equals(ONLINE) ? new Heartbeat() : new Suspended(remark(system));
     }
 }

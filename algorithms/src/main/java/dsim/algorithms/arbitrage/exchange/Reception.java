@@ -210,7 +210,7 @@ public final class Reception implements TraceSink {
                         + Numbers.seconds(Numbers.inSeconds(gap.fromNanos())) + " to the end")
                 .orElse(ended + " in all");
         return "The prices had " + Numbers.counted(gaps, "gap") + ", " + length + " (" + (gaps == 1 ? "" : "first: ")
-                + listed.get(0).cause() + ").";
+                + listed.getFirst().cause() + ").";
     }
 
     /** The first names of a list. */

@@ -51,7 +51,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
             PriceScript script) implements Scripted {
         @Override
         public Duration scriptLength() {
-            return Duration.of(script.rows().reverse().get(0).micros(), ChronoUnit.MICROS);
+            return Duration.of(script.rows().reversed().getFirst().micros(), ChronoUnit.MICROS);
         }
     }
 
@@ -95,7 +95,7 @@ public final class SimulatedExchange implements Actor<FeedMessage, SimulatedExch
                 .summary("an exchange that plays recorded or invented bids and asks to arbitrage detectors")
                 .example("nodes: {market: {run: currency-exchange, params: {script: '0,ETH/BTC,0.05,0.051'}},"
                         + " d: {run: arbitrage, params: {feed: market, exchange: kraken}}}")
-                .transport(config -> TRANSPORT)
+                .transport(_ -> TRANSPORT)
                 .narrator(new Sentences()) // the detectors tell of the prices
                 .server()
                 .build();

@@ -113,15 +113,15 @@ public final class FoundCycles implements MessageSink {
     }
 
     private Detector detectorOf(TraceEvent event) {
-        return detectors.computeIfAbsent(event.node(), any -> new Detector());
+        return detectors.computeIfAbsent(event.node(), _ -> new Detector());
     }
 
     private void report(TraceEvent event, Cycle cycle, boolean isNew) {
         Detector detector = detectorOf(event);
         long nanos = event.timeNanos();
-        detector.open.compute(cycle.currencies(), (any, before) -> {
+        detector.open.compute(cycle.currencies(), (_, before) -> {
             if (before == null) {
-                Settled earlier = reported.computeIfAbsent(cycle.route(), name -> new Settled());
+                Settled earlier = reported.computeIfAbsent(cycle.route(), _ -> new Settled());
                 return open(detector, nanos, earlier, Gain.of(cycle), isNew ? 1 : 0);
             }
             int withdrawn = close(detector, before, !isNew); // it is new if a crash has ended it without a report

@@ -99,7 +99,7 @@ public final class MarketHistory {
     }
 
     private NavigableMap<Integer, Ticker> historyOf(Pair pair) {
-        return tickers.computeIfAbsent(pair, any -> new TreeMap<>());
+        return tickers.computeIfAbsent(pair, _ -> new TreeMap<>());
     }
 
     boolean pays(Cycle cycle, int row) {

@@ -74,7 +74,7 @@ public final class OpenCycles implements TraceSink {
     }
 
     private Map<List<Currency>, Cycle> cyclesOf(Address detector) {
-        return open.computeIfAbsent(detector, any -> new LinkedHashMap<>());
+        return open.computeIfAbsent(detector, _ -> new LinkedHashMap<>());
     }
 
     private static boolean isRefuted(Cycle cycle, Quotes datagram) {

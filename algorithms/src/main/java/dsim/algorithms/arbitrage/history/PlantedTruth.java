@@ -78,7 +78,7 @@ public final class PlantedTruth implements MessageSink {
     }
 
     private Account account(Address detector) {
-        return accounts.computeIfAbsent(detector, any -> new Account());
+        return accounts.computeIfAbsent(detector, _ -> new Account());
     }
 
     /** Credits the detector with the opportunities in a cycle. Returns whether the cycle contains a planted quote. */

@@ -132,7 +132,7 @@ public final class Sightings implements MessageSink {
             for (MarketHistory.Find find : Iterables.concat(view.finds.keySet(), view.market.finds())) {
                 MarketHistory.Window window = view.market.windowOf(find);
                 due.merge(window, view.market.nanosOf(find.row()), Math::min);
-                seen.computeIfAbsent(window, any -> view.finds.get(find));
+                seen.computeIfAbsent(window, _ -> view.finds.get(find));
             }
             due.forEach((window, nanos) -> all.add(new Sighting(
                     detector,

@@ -91,7 +91,7 @@ public final class QuoteFile {
         if (all.isEmpty()) {
             throw new IllegalArgumentException("none of its " + malformed + " datagrams contains quotes");
         }
-        return new MessageFile<>(all, all.get(0).at(), malformed);
+        return new MessageFile<>(all, all.getFirst().at(), malformed);
     }
 
     private static Instant instant(long micros) {
@@ -103,7 +103,7 @@ public final class QuoteFile {
             return wire.codec(ANY)
                     .decode(ByteBuffer.wrap(datagram.toByteArray()))
                     .map(decoded -> (Quotes) decoded.message());
-        } catch (MalformedMessageException e) {
+        } catch (MalformedMessageException _) {
             return Optional.empty();
         }
     }

@@ -301,7 +301,7 @@ public final class ArbitrageDetector implements Actor<FeedMessage, ArbitrageDete
      * microsecond, so that a jumping clock causes no busy loop, and at most an hour, for timestamps in the far future.
      */
     private static Duration justAfter(long last, long now) {
-        return Duration.of(Math.min(Math.max(1, last - now), HOUR_MICROS), ChronoUnit.MICROS)
+        return Duration.of(Math.clamp(last - now, 1, HOUR_MICROS), ChronoUnit.MICROS)
                 .plusNanos(1);
     }
 

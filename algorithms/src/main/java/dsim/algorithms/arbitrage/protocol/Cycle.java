@@ -95,7 +95,7 @@ public record Cycle(ImmutableList<Step> steps) {
     /** The currencies, such as {@code USD → EUR → CAD → USD}. */
     public String route() {
         return currencies().stream().map(Currency::toString).collect(Collectors.joining(" → ")) + " → "
-                + steps.get(0).from();
+                + steps.getFirst().from();
     }
 
     @Override
@@ -124,7 +124,7 @@ public record Cycle(ImmutableList<Step> steps) {
 
     /** Whether the prices come from an exchange. */
     public boolean isExact() {
-        return steps.get(0).quote().offer().isExact();
+        return steps.getFirst().quote().offer().isExact();
     }
 
     public Cycle beforeFees() {

@@ -110,7 +110,7 @@ public final class NegativeCycleSearch {
             if (steps > 2) {
                 int known = steps - 2;
                 while (costsToSource.size() < known) {
-                    costsToSource.add(oneStepMore(costsToSource.get(costsToSource.size() - 1)));
+                    costsToSource.add(oneStepMore(costsToSource.getLast()));
                 }
             }
             double cost = cost(step) + (steps == 2 ? direct[start] : leastFrom(start, costsToSource.get(steps - 3)));
@@ -194,7 +194,7 @@ public final class NegativeCycleSearch {
     }
 
     private void leave(int slot) {
-        path.remove(/* index */ path.size() - 1);
+        path.removeLast();
         isOnPath.clear(slot);
     }
 

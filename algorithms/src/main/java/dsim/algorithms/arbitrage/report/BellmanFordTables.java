@@ -47,7 +47,7 @@ public record BellmanFordTables(BellmanFordWork work) {
     }
 
     private Paragraphs conclusion() {
-        Round last = work.rounds().get(work.rounds().size() - 1);
+        Round last = work.rounds().getLast();
         Step step = work.relaxable().step();
         double from = work.distance(last, step.from());
         double to = work.distance(last, step.to());

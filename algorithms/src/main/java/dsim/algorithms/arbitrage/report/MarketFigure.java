@@ -90,22 +90,22 @@ final class MarketFigure {
 
     private BoxDiagram diagram(Cycle cycle, String result, Stroke stroke, String opening) {
         List<BigDecimal> amounts = Trades.amounts(cycle);
-        String start = Trades.text(amounts.get(0));
-        String end = Trades.text(amounts.get(amounts.size() - 1));
+        String start = Trades.text(amounts.getFirst());
+        String end = Trades.text(amounts.getLast());
         List<Currency> route = cycle.currencies();
         List<ImmutableList<String>> texts = new ArrayList<>();
-        texts.add(ImmutableList.of(route.get(0).toString(), start + " → " + end, result));
+        texts.add(ImmutableList.of(route.getFirst().toString(), start + " → " + end, result));
         for (int i = 1; i < route.size(); i++) {
             texts.add(ImmutableList.of(route.get(i).toString(), Trades.text(amounts.get(i))));
         }
-        Fee fee = cycle.steps().get(0).fee();
+        Fee fee = cycle.steps().getFirst().fee();
         return diagram(
                 cycle.steps(),
                 texts,
                 stroke,
                 opening + cycle.route() + ", at its best rates"
                         + (fee.share() > 0 ? ", after a fee of " + fee + " for each trade" : "")
-                        + ". The boxes show what becomes of " + start + " " + route.get(0) + ".");
+                        + ". The boxes show what becomes of " + start + " " + route.getFirst() + ".");
     }
 
     /**
@@ -116,7 +116,8 @@ final class MarketFigure {
     private BoxDiagram diagram(List<Step> steps, List<ImmutableList<String>> texts, Stroke stroke, String caption) {
         List<Currency> route = steps.stream().map(Step::from).toList();
         List<List<Currency>> arcs = arcs(route);
-        double radius = Doubles.max(RADIUS_MIN, arcs.size() * arcs.get(0).size() * ROOM, route.size() * ROOM_FOR_RATE);
+        double radius =
+                Doubles.max(RADIUS_MIN, arcs.size() * arcs.getFirst().size() * ROOM, route.size() * ROOM_FOR_RATE);
         Map<Currency, Box> boxes = new LinkedHashMap<>();
         for (int i = 0; i < arcs.size(); i++) {
             List<Currency> arc = arcs.get(i);

@@ -32,7 +32,7 @@ public record MerkleTree(ImmutableList<ImmutableList<Hash256>> levels) {
     }
 
     public Hash256 root() {
-        return levels.get(levels.size() - 1).get(0);
+        return levels.getLast().getFirst();
     }
 
     /** Whether a pair consists of equal hashes: then a shorter list of leaves has the same root (CVE-2012-2459). */

@@ -100,7 +100,7 @@ public record Transaction(int version, ImmutableList<TxIn> inputs, ImmutableList
 
     /** Whether it creates new coins: its only input spends no output. */
     public boolean isCoinbase() {
-        return inputs.size() == 1 && inputs.get(0).spends().equals(OutPoint.NONE);
+        return inputs.size() == 1 && inputs.getFirst().spends().equals(OutPoint.NONE);
     }
 
     /** The transaction without its witness; the id stays the same. */

@@ -134,15 +134,15 @@ public final class BlockSpread implements MessageSink {
 
     private void remember(String node, Hash256 hash, Hash256 content) {
         arrived(content);
-        contents.computeIfAbsent(node, each -> new LinkedHashMap<>()).put(hash, content);
+        contents.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(hash, content);
     }
 
     private void took(String node, BlockAccepted took) {
         remember(node, took.hash(), took.content());
         setTip(node, took.hash());
-        List<Hash256> chain = added.computeIfAbsent(node, each -> new ArrayList<>());
+        List<Hash256> chain = added.computeIfAbsent(node, _ -> new ArrayList<>());
         for (int i = 0; i < took.abandoned() && !chain.isEmpty(); i++) {
-            chain.remove(chain.size() - 1);
+            chain.removeLast();
         }
         took.joined()
                 .forEach(hash ->
@@ -151,7 +151,7 @@ public final class BlockSpread implements MessageSink {
         if (tampered.contains(took.content())) {
             everTampered.add(node);
         }
-        Map<String, Integer> way = hops.computeIfAbsent(took.content(), each -> new LinkedHashMap<>());
+        Map<String, Integer> way = hops.computeIfAbsent(took.content(), _ -> new LinkedHashMap<>());
         Integer before = way.get(took.from().host());
         if (before != null) {
             relayed++;
@@ -227,8 +227,8 @@ public final class BlockSpread implements MessageSink {
             case 0 ->
                 "no best chain contains a tampered block; such blocks arrived "
                         + Numbers.counted(tamperedArrivals, "time");
-            case 1 -> nodes.get(0) + " has a tampered block on its best chain";
-            default -> nodes.size() + " nodes have a tampered block on their best chain, such as " + nodes.get(0);
+            case 1 -> nodes.getFirst() + " has a tampered block on its best chain";
+            default -> nodes.size() + " nodes have a tampered block on their best chain, such as " + nodes.getFirst();
         };
     }
 

@@ -74,7 +74,7 @@ public final class Fetches implements Condition, StateSink {
     @Override
     public String explanation() {
         Map<Address, String> relevant = holds() ? news : Maps.filterKeys(news, client -> !served.contains(client));
-        return relevant.values().stream().reduce("no client has started", (earlier, later) -> later);
+        return relevant.values().stream().reduce("no client has started", (_, later) -> later);
     }
 
     /** The longest time from a client's start until it first has its block, in seconds. */

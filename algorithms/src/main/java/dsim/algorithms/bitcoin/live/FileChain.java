@@ -15,7 +15,6 @@ import dsim.codec.MalformedMessageException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -43,9 +42,7 @@ final class FileChain {
             BlockHeader header = file.header(i);
             headers.add(header);
             indices.putIfAbsent(header.hash(), i);
-            followers
-                    .computeIfAbsent(header.previous(), previous -> new ArrayList<>())
-                    .add(i);
+            followers.computeIfAbsent(header.previous(), _ -> new ArrayList<>()).add(i);
         }
         this.heights = new int[file.encoded().size()];
         Arrays.fill(heights, UNKNOWN);
@@ -131,7 +128,7 @@ final class FileChain {
     /** The header of a block that follows another one, if the file contains it. */
     Optional<BlockHeader> next(int index) {
         List<Integer> next = followers.getOrDefault(headers.get(index).hash(), List.of());
-        return next.isEmpty() ? Optional.empty() : Optional.of(headers.get(next.get(0)));
+        return next.isEmpty() ? Optional.empty() : Optional.of(headers.get(next.getFirst()));
     }
 
     /**
@@ -157,7 +154,7 @@ final class FileChain {
         return new ChainContext(
                 network,
                 known,
-                earlier.isEmpty() ? Optional.empty() : Optional.of(headers.get(earlier.get(earlier.size() - 1))),
+                earlier.isEmpty() ? Optional.empty() : Optional.of(headers.get(earlier.getLast())),
                 medianTime(earlier, isWhole),
                 coins);
     }
@@ -179,7 +176,6 @@ final class FileChain {
             earlier.add(before);
             before = indices.get(headers.get(before).previous());
         }
-        Collections.reverse(earlier);
-        return earlier;
+        return earlier.reversed();
     }
 }

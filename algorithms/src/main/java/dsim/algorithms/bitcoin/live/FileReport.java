@@ -89,7 +89,7 @@ public final class FileReport {
         }
         return chain.indexOf(height.getAsInt())
                 .orElseThrow(() -> new IllegalArgumentException("no block is known to have height " + height.getAsInt()
-                        + chain.heights().asList().reverse().stream()
+                        + chain.heights().asList().reversed().stream()
                                 .findFirst()
                                 .map(highest -> ", the highest one is " + highest)
                                 .orElse("")

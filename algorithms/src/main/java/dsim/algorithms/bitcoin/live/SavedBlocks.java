@@ -35,7 +35,7 @@ final class SavedBlocks {
         try {
             return Optional.of(MainBlocks.verified(BlockFile.of(BlockFile.bytes(BitcoinNetwork.MAIN, received))))
                     .filter(chain -> chain.size() > MainBlocks.HEIGHT);
-        } catch (MalformedMessageException e) {
+        } catch (MalformedMessageException _) {
             return Optional.empty();
         }
     }

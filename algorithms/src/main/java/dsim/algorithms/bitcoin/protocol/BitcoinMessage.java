@@ -113,7 +113,7 @@ public sealed interface BitcoinMessage {
             return "headers: " + headers.size()
                     + (headers.isEmpty()
                             ? ""
-                            : ", the last " + headers.get(headers.size() - 1).hash());
+                            : ", the last " + headers.getLast().hash());
         }
     }
 
@@ -245,10 +245,10 @@ public sealed interface BitcoinMessage {
     }
 
     private static String from(ImmutableList<Hash256> locator) {
-        return locator.isEmpty() ? "no locator" : "from " + locator.get(0);
+        return locator.isEmpty() ? "no locator" : "from " + locator.getFirst();
     }
 
     private static String text(ImmutableList<InventoryItem> items) {
-        return items.size() + (items.isEmpty() ? "" : ", the first " + items.get(0));
+        return items.size() + (items.isEmpty() ? "" : ", the first " + items.getFirst());
     }
 }

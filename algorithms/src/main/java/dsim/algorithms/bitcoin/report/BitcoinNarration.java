@@ -57,7 +57,7 @@ public final class BitcoinNarration {
                     (client, failed) -> client + " got no block from "
                             + failed.peer().name() + " (" + failed.failure().word() + "): "
                             + printable(Failure.withoutGuess(failed.sentence())))
-            .on(AllPeersFailed.class, (client, all) -> "no peer delivered the block to " + client)
+            .on(AllPeersFailed.class, (client, _) -> "no peer delivered the block to " + client)
             .on(
                     Fetched.class,
                     (client, fetched) -> client + " has block " + fetched.height() + " from "
@@ -73,7 +73,7 @@ public final class BitcoinNarration {
                     Submitting.class,
                     (client, submitting) -> client + " submits block " + shortened(submitting.hash()) + " ("
                             + submitting.offer() + ") to " + submitting.peer().name())
-            .on(PeerReacted.class, (client, reacted) -> reaction(reacted))
+            .on(PeerReacted.class, (_, reacted) -> reaction(reacted))
             .on(
                     SubmissionFailed.class,
                     (client, failed) -> client + " could not submit " + failed.offer() + " to "

@@ -43,7 +43,7 @@ public final class ClientReport implements ReportObserver, StateSink {
         NodeGroup<ClientConfig> group = groups.stream()
                 .filter(each -> tampers(each.config()))
                 .findFirst()
-                .orElse(groups.get(0));
+                .orElse(groups.getFirst());
         this.config = group.config();
         this.candidates = group.nodes();
     }

@@ -61,7 +61,7 @@ public final class Reactions implements StateSink {
         } else if (event.subject() instanceof BlockRejected rejected && logged.isEmpty()) {
             logged = submission
                     .filter(sent -> sent.content().equals(rejected.content()))
-                    .map(sent -> rejected);
+                    .map(_ -> rejected);
         } else if (event.subject() instanceof PeerReacted reacted) {
             add(reacted);
         } else if (event.subject() instanceof SubmissionFailed failed) {
@@ -146,7 +146,7 @@ public final class Reactions implements StateSink {
                         "",
                         rows.isEmpty()
                                 ? "verdict"
-                                : "verdict of " + rows.get(0).peer.name(),
+                                : "verdict of " + rows.getFirst().peer.name(),
                         this::verdict)
                 .build();
     }

@@ -102,6 +102,6 @@ record TamperedBlock(Tampering tampering, ImmutableList<Validation> validations,
 
     /** The validation of the variant with the most corrections. */
     Validation last() {
-        return validations.get(validations.size() - 1);
+        return validations.getLast();
     }
 }

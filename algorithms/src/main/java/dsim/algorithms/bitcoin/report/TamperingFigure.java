@@ -111,7 +111,7 @@ final class TamperingFigure {
     private void addChecks(Box root) {
         List<Variant> versions = List.of(
                 new Variant(Step.ORIGINAL, tampering.original()),
-                tampering.variants().get(0),
+                tampering.variants().getFirst(),
                 tampering.last());
         int digits = versions.stream()
                 .mapToInt(version ->

@@ -56,10 +56,10 @@ final class TamperingWorking {
         // A corrected witness commitment changes the coinbase too, so the redirected transaction is the last that
         // differs.
         List<Integer> changed = differences(original.transactions(), version.transactions());
-        int index = changed.get(changed.size() - 1);
+        int index = changed.getLast();
         Transaction before = original.transactions().get(index);
         Transaction after = version.transactions().get(index);
-        int output = differences(before.outputs(), after.outputs()).get(0);
+        int output = differences(before.outputs(), after.outputs()).getFirst();
         return List.of(
                 new Row(
                         "payee of output " + output + " (hex)",

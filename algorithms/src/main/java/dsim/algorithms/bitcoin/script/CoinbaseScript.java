@@ -27,7 +27,7 @@ public final class CoinbaseScript {
             return OptionalInt.empty();
         }
         Instructions start =
-                new Instructions(block.coinbase().get().inputs().get(0).script());
+                new Instructions(block.coinbase().get().inputs().getFirst().script());
         if (!start.next() || (start.op() > HEIGHT_SIZE_MAX && start.small() < 0)) {
             return OptionalInt.empty();
         }

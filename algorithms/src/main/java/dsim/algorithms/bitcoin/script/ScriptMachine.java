@@ -133,7 +133,7 @@ final class ScriptMachine {
             case "OP_TOALTSTACK" -> aside.add(pop());
             case "OP_FROMALTSTACK" -> {
                 require(!aside.isEmpty(), ScriptFault.INVALID_ALTSTACK_OPERATION);
-                push(aside.remove(aside.size() - 1));
+                push(aside.removeLast());
             }
             case "OP_2DROP" -> {
                 need(2);
@@ -206,7 +206,7 @@ final class ScriptMachine {
 
     private ByteString pop() throws ScriptFaultException {
         need(1);
-        return stack.remove(stack.size() - 1);
+        return stack.removeLast();
     }
 
     private void need(int depth) throws ScriptFaultException {

@@ -95,7 +95,7 @@ public final class Spending {
                 verifyWitness(spending, script, ByteString.empty(), ScriptFault.WITNESS_MALLEATED, check);
         if (rules.contains(ScriptRule.SCRIPT_HASH) && ScriptType.PAY_TO_SCRIPT_HASH.matches(script)) {
             ScriptMachine.require(Scripts.lastPush(spending.script()).isPresent(), ScriptFault.SIG_PUSHONLY);
-            ByteString inner = answer.remove(answer.size() - 1);
+            ByteString inner = answer.removeLast();
             ScriptMachine.run(new Script(inner), answer, check);
             requireTrue(answer);
             isWitnessUsed |= verifyWitness(
@@ -134,7 +134,7 @@ public final class Spending {
         Script script;
         if (Scripts.isHash256(program)) {
             ScriptMachine.require(!stack.isEmpty(), ScriptFault.WITNESS_PROGRAM_WITNESS_EMPTY);
-            ByteString inner = stack.remove(stack.size() - 1);
+            ByteString inner = stack.removeLast();
             ScriptMachine.require(Digests.sha256(inner).equals(program), ScriptFault.WITNESS_PROGRAM_MISMATCH);
             script = new Script(inner);
         } else {
@@ -149,7 +149,6 @@ public final class Spending {
     }
 
     private static void requireTrue(List<ByteString> stack) throws ScriptFaultException {
-        ScriptMachine.require(
-                !stack.isEmpty() && ScriptNumber.isTrue(stack.get(stack.size() - 1)), ScriptFault.EVAL_FALSE);
+        ScriptMachine.require(!stack.isEmpty() && ScriptNumber.isTrue(stack.getLast()), ScriptFault.EVAL_FALSE);
     }
 }

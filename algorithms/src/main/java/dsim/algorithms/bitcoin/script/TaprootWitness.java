@@ -31,14 +31,14 @@ record TaprootWitness(ImmutableList<ByteString> stack, Optional<ByteString> anne
 
     ByteString signature() {
         return Scripts.part(
-                stack.get(0), 0, Math.min(SIGNATURE_SIZE, stack.get(0).size()));
+                stack.getFirst(), 0, Math.min(SIGNATURE_SIZE, stack.getFirst().size()));
     }
 
     /** The type of the signature, which determines the covered parts; 0 by default. */
     int type() {
-        return stack.isEmpty() || stack.get(0).size() <= SIGNATURE_SIZE
+        return stack.isEmpty() || stack.getFirst().size() <= SIGNATURE_SIZE
                 ? 0
-                : Scripts.opAt(stack.get(0), SIGNATURE_SIZE);
+                : Scripts.opAt(stack.getFirst(), SIGNATURE_SIZE);
     }
 
     /** Whether the signature covers only the output that its own input spends. */
@@ -51,7 +51,7 @@ record TaprootWitness(ImmutableList<ByteString> stack, Optional<ByteString> anne
         if (stack.isEmpty()) {
             return Optional.of(ScriptFault.WITNESS_PROGRAM_WITNESS_EMPTY);
         }
-        int size = stack.get(0).size();
+        int size = stack.getFirst().size();
         if (size != SIGNATURE_SIZE && size != SIGNATURE_SIZE + 1) {
             return Optional.of(ScriptFault.SCHNORR_SIG_SIZE);
         }

@@ -55,13 +55,13 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
             return Optional.empty();
         }
         ImmutableList<ByteString> nonce =
-                block.transactions().get(0).inputs().get(0).witness();
+                block.transactions().getFirst().inputs().getFirst().witness();
         if (nonce.size() != 1) {
             return Optional.empty();
         }
-        Hash256 commitment = Validation.commitmentOf(block.witnessTree().root(), nonce.get(0));
+        Hash256 commitment = Validation.commitmentOf(block.witnessTree().root(), nonce.getFirst());
         byte[] script = block.transactions()
-                .get(0)
+                .getFirst()
                 .outputs()
                 .get(index)
                 .script()
@@ -75,7 +75,7 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
 
     /** The variant with the most corrections. */
     public Variant last() {
-        return variants.get(variants.size() - 1);
+        return variants.getLast();
     }
 
     public Optional<Variant> variant(Step step) {
@@ -106,7 +106,7 @@ public record Tampering(Block original, Redirection redirection, ImmutableList<V
     }
 
     public Hash256 newTxid() {
-        return txidIn(variants.get(0).block());
+        return txidIn(variants.getFirst().block());
     }
 
     private Hash256 txidIn(Block block) {

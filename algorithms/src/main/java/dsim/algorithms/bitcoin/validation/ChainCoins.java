@@ -29,7 +29,7 @@ public final class ChainCoins implements Coins {
      * @param isComplete whether no other outputs exist than those that are known and added
      */
     public ChainCoins(Coins below, boolean isComplete) {
-        this(below, isComplete, point -> true);
+        this(below, isComplete, _ -> true);
     }
 
     private ChainCoins(Coins below, boolean isComplete, Predicate<OutPoint> isWanted) {

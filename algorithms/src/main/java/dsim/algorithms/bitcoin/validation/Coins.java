@@ -10,7 +10,7 @@ import java.util.Optional;
 public interface Coins {
 
     /** No outputs are known. */
-    Coins NONE = at -> Optional.empty();
+    Coins NONE = _ -> Optional.empty();
 
     /** An output, spent or not, if it is known. */
     Optional<Coin> coin(OutPoint at);

@@ -47,6 +47,6 @@ public record Finding(Rule rule, Result result, String evidence, ImmutableList<R
     static Finding of(Rule rule, ImmutableList<Reason> reasons, Result otherwise, String sentence) {
         return reasons.isEmpty()
                 ? of(rule, otherwise, sentence)
-                : new Finding(rule, Result.FAILED, reasons.get(0).evidence(), reasons);
+                : new Finding(rule, Result.FAILED, reasons.getFirst().evidence(), reasons);
     }
 }

@@ -61,7 +61,7 @@ final class FormCheck {
                     "bad-blk-length",
                     stripped + " bytes without witnesses, the limit is " + WEIGHT_MAX / WEIGHT_PER_BYTE);
         }
-        if (!block.transactions().get(0).isCoinbase()) {
+        if (!block.transactions().getFirst().isCoinbase()) {
             violated("bad-cb-missing", "the first transaction is not a coinbase");
         }
         int sigops = 0;
@@ -136,8 +136,9 @@ final class FormCheck {
         if (spendsNothing && !transaction.isCoinbase()) {
             violated("bad-txns-prevout-null", name + " spends no output, but is not a coinbase");
         }
-        int size =
-                transaction.isCoinbase() ? transaction.inputs().get(0).script().size() : COINBASE_SCRIPT_MIN;
+        int size = transaction.isCoinbase()
+                ? transaction.inputs().getFirst().script().size()
+                : COINBASE_SCRIPT_MIN;
         if (size < COINBASE_SCRIPT_MIN || size > COINBASE_SCRIPT_MAX) {
             violated(
                     "bad-cb-length",
@@ -189,10 +190,10 @@ final class FormCheck {
     }
 
     private void height() {
-        Transaction first = block.transactions().get(0);
+        Transaction first = block.transactions().getFirst();
         if (context.isFrom(context.network().rules().bip34()) && !first.inputs().isEmpty()) {
             int height = context.height().getAsInt();
-            if (!CoinbaseScript.names(height, first.inputs().get(0).script())) {
+            if (!CoinbaseScript.names(height, first.inputs().getFirst().script())) {
                 violated("bad-cb-height", "the script of the coinbase does not start with height " + height);
             }
         }

@@ -51,7 +51,7 @@ final class SigopCost {
             return 1;
         } else if (type == ScriptType.PAY_TO_WITNESS_SCRIPT_HASH
                 && !input.witness().isEmpty()) {
-            ByteString script = input.witness().get(input.witness().size() - 1);
+            ByteString script = input.witness().getLast();
             return Scripts.sigops(new Script(script), true);
         }
         return 0;

@@ -38,7 +38,7 @@ public record Validation(ImmutableList<Finding> findings) {
                 .add(headerTime(block.header(), context))
                 .add(witnessCommitment(block, context))
                 .add(FormCheck.of(block, context))
-                .addAll(new CoinCheck(block, tree.levels().get(0), context).findings())
+                .addAll(new CoinCheck(block, tree.levels().getFirst(), context).findings())
                 .build());
     }
 
@@ -161,14 +161,14 @@ public record Validation(ImmutableList<Finding> findings) {
 
     private static Finding heldAgainst(Block block, Hash256 promised) {
         ImmutableList<ByteString> nonce =
-                block.transactions().get(0).inputs().get(0).witness();
-        if (nonce.size() != 1 || nonce.get(0).size() != Hash256.SIZE) {
+                block.transactions().getFirst().inputs().getFirst().witness();
+        if (nonce.size() != 1 || nonce.getFirst().size() != Hash256.SIZE) {
             return Finding.failed(
                     Rule.WITNESS_COMMITMENT,
                     "bad-witness-nonce-size",
                     "the witness of the coinbase is not one item of 32 bytes (" + nonce.size() + " items)");
         }
-        Hash256 computed = commitmentOf(block.witnessTree().root(), nonce.get(0));
+        Hash256 computed = commitmentOf(block.witnessTree().root(), nonce.getFirst());
         return Finding.of(
                 Rule.WITNESS_COMMITMENT,
                 promised.equals(computed),
@@ -194,10 +194,10 @@ public record Validation(ImmutableList<Finding> findings) {
      */
     public static int commitmentIndex(Block block) {
         if (block.transactions().isEmpty()
-                || block.transactions().get(0).inputs().isEmpty()) {
+                || block.transactions().getFirst().inputs().isEmpty()) {
             return -1;
         }
-        Transaction coinbase = block.transactions().get(0);
+        Transaction coinbase = block.transactions().getFirst();
         int index = -1;
         for (int i = 0; i < coinbase.outputs().size(); i++) {
             if (isCommitment(coinbase.outputs().get(i))) {
@@ -219,7 +219,7 @@ public record Validation(ImmutableList<Finding> findings) {
             return Optional.empty();
         }
         byte[] bytes = block.transactions()
-                .get(0)
+                .getFirst()
                 .outputs()
                 .get(index)
                 .script()

@@ -71,7 +71,7 @@ final class Payload {
 
     private static final ImmutableList<Form<?>> FORMS = ImmutableList.of(
             new Form<>("version", Version.class, Payload::writeVersion, Payload::readVersion),
-            new Form<>("verack", Verack.class, (verack, out) -> {}, in -> new Verack()),
+            new Form<>("verack", Verack.class, (_, _) -> {}, _ -> new Verack()),
             new Form<>("ping", Ping.class, (ping, out) -> out.putLong(ping.nonce()), in -> new Ping(in.takeLong())),
             new Form<>("pong", Pong.class, (pong, out) -> out.putLong(pong.nonce()), in -> new Pong(in.takeLong())),
             new Form<>(

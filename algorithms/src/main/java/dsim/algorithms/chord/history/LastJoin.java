@@ -1,7 +1,6 @@
 package dsim.algorithms.chord.history;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import dsim.algorithms.chord.protocol.ChordObservation.Fingers;
 import dsim.algorithms.chord.protocol.ChordObservation.Linked;
 import dsim.algorithms.chord.protocol.IdSpace;
@@ -13,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -29,7 +29,7 @@ public final class LastJoin implements StateSink {
 
     private final IdSpace space;
     private final RingView ring;
-    private final Map<Peer, Join> joins = new LinkedHashMap<>();
+    private final SequencedMap<Peer, Join> joins = new LinkedHashMap<>();
 
     /** The ring must receive each event before this object does. */
     public LastJoin(IdSpace space, RingView ring) {
@@ -55,7 +55,7 @@ public final class LastJoin implements StateSink {
 
     private void onMember(Peer before, Peer member) {
         joins.computeIfAbsent(
-                member, first -> new Join(joins.size(), before, member, new TreeMap<>(Comparator.comparing(Peer::id))));
+                member, _ -> new Join(joins.size(), before, member, new TreeMap<>(Comparator.comparing(Peer::id))));
     }
 
     private void onFinger(Peer member, Peer finger) {
@@ -72,7 +72,7 @@ public final class LastJoin implements StateSink {
 
     /** Empty if no join has changed a finger. */
     public String inWords(Function<Peer, String> name) {
-        for (Join join : Lists.reverse(new ArrayList<>(joins.values()))) {
+        for (Join join : joins.sequencedValues().reversed()) {
             List<String> changes = new ArrayList<>();
             join.changes.forEach((member, span) -> changes.add(span.numbers() + " of " + name.apply(member)));
             if (!changes.isEmpty()) {

@@ -57,7 +57,7 @@ public final class NodeRequests implements RequestTracker {
         if (equal.isEmpty()) {
             return;
         }
-        ClientRequest request = equal.remove(equal.size() - 1);
+        ClientRequest request = equal.removeLast();
         if (answer.isOk()) {
             requests.complete(request);
         } else if (answer.owner().isEmpty()) {

@@ -76,7 +76,7 @@ public final class RingView implements StateSink {
     }
 
     private Multiset<BigInteger> heldBy(BigInteger member) {
-        return entries.computeIfAbsent(member, first -> HashMultiset.create());
+        return entries.computeIfAbsent(member, _ -> HashMultiset.create());
     }
 
     private void remove(BigInteger id) {

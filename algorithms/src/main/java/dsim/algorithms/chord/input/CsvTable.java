@@ -49,10 +49,10 @@ public record CsvTable(String text, ImmutableMap<String, ImmutableMap<String, St
     }
 
     private static ImmutableMap<String, ImmutableMap<String, String>> rows(List<TableRow> lines) {
-        if (lines.isEmpty() || lines.get(0).cells().size() < 2) {
+        if (lines.isEmpty() || lines.getFirst().cells().size() < 2) {
             throw new TableException(1, TOO_NARROW);
         }
-        ImmutableList<String> names = lines.get(0).cells();
+        ImmutableList<String> names = lines.getFirst().cells();
         Map<String, ImmutableMap<String, String>> rows = new LinkedHashMap<>();
         for (int i = 1; i < lines.size(); i++) {
             List<String> cells = lines.get(i).cells();

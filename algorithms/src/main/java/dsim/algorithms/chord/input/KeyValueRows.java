@@ -78,7 +78,7 @@ final class KeyValueRows {
                 .toList();
         if (2 * pairs.size() > entries.size()) {
             throw new TableException(
-                    lines.indexOf(pairs.get(0)) + 1,
+                    lines.indexOf(pairs.getFirst()) + 1,
                     "a colon, an equals sign or an arrow does not separate columns: " + ADVICE);
         }
     }
@@ -158,7 +158,8 @@ final class KeyValueRows {
         int header = header(all);
         List<String> names = header >= 0
                 ? all.get(header).cells()
-                : List.of("key", "value", "value").subList(0, all.get(0).cells().size());
+                : List.of("key", "value", "value")
+                        .subList(0, all.getFirst().cells().size());
         List<TableRow> rows = all.stream()
                 .skip(header + 1L)
                 .filter(row -> !row.cells().equals(names))
@@ -166,7 +167,7 @@ final class KeyValueRows {
         if (header < 0
                 && !isSeparatorCertain
                 && rows.stream().allMatch(row -> row.cell(0).matches(".+[;|].+"))) {
-            throw new TableException(all.get(0).line(), "the lines contain several kinds of separators: " + ADVICE);
+            throw new TableException(all.getFirst().line(), "the lines contain several kinds of separators: " + ADVICE);
         }
         List<Integer> columns = columns(names);
         int width = Collections.max(columns) + 1;
@@ -178,16 +179,16 @@ final class KeyValueRows {
                         row.line(),
                         Numbers.counted(row.cells().size(), "column") + ", not " + width
                                 + ": give each row a key and a value, and put quotes around a cell that contains the separator");
-            } else if (row.cell(columns.get(0)).isEmpty()) {
+            } else if (row.cell(columns.getFirst()).isEmpty()) {
                 throw new TableException(row.line(), "the key is missing");
             }
-            keys.add(row.cell(columns.get(0)));
+            keys.add(row.cell(columns.getFirst()));
             csv.append(line(Lists.transform(columns, row::cell)));
         }
         return new CleanTable(
                 csv.toString(),
                 Numbers.counted(rows.size(), "row") + " with " + Numbers.counted(keys.size(), "key") + " in column "
-                        + (columns.get(0) + 1)
+                        + (columns.getFirst() + 1)
                         + (header < 0
                                 ? "; the first line is stored too, because it names no column 'key' or 'value'"
                                 : "")

@@ -69,7 +69,7 @@ final class KeyedRows {
                 && names.size() == width - 1
                 && TableRow.areIndexed(rows)
                 && (separator != Separator.COMMA || TableRow.areNumbered(rows))) {
-            names.add(0, ""); // R's row names
+            names.addFirst(""); // R's row names
         }
         List<Integer> columns = columns(names, rows, hasHeader);
         if (columns.size() <= CsvTable.FOURTH) {
@@ -119,13 +119,13 @@ final class KeyedRows {
                 throw new TableException(
                         row.line(), Numbers.counted(row.cells().size(), "column") + ", not " + names.size());
             }
-            incomplete += Cells.isMissing(cells.get(0)) || Cells.isMissing(cells.get(CsvTable.FOURTH)) ? 1 : 0;
-            keys.add(cells.get(0) + cells.get(CsvTable.FOURTH));
+            incomplete += Cells.isMissing(cells.getFirst()) || Cells.isMissing(cells.get(CsvTable.FOURTH)) ? 1 : 0;
+            keys.add(cells.getFirst() + cells.get(CsvTable.FOURTH));
             csv.append(line(cells));
         }
         return new CleanTable(
                 csv.toString(),
-                "key " + Cells.shown(header.get(0)) + " and " + Cells.shown(header.get(CsvTable.FOURTH))
+                "key " + Cells.shown(header.getFirst()) + " and " + Cells.shown(header.get(CsvTable.FOURTH))
                         + ": " + Numbers.counted(rows.size(), "row") + " with " + Numbers.counted(keys.size(), "key")
                         + ", "
                         + Numbers.counted(skipped, "line") + " of titles, names and totals"
@@ -171,7 +171,7 @@ final class KeyedRows {
                 && year >= 0
                 && columns.indexOf(year) != CsvTable.FOURTH) {
             columns.removeAll(List.of(id, year));
-            columns.add(0, id);
+            columns.addFirst(id);
             columns.add(CsvTable.FOURTH, year);
         }
         return columns;

@@ -56,7 +56,7 @@ final class Calls {
 
     /** The requests of a client, which has no members. */
     static Calls ofClient(Context<ChordMessage, Timer> context, Duration answerWithin, boolean isConnectionPerCall) {
-        return new Calls(context, answerWithin, isConnectionPerCall, (request, onAnswer, onSilence) -> onSilence.run());
+        return new Calls(context, answerWithin, isConnectionPerCall, (_, _, onSilence) -> onSilence.run());
     }
 
     /**
@@ -74,7 +74,7 @@ final class Calls {
         waiting.put(number, new Call(to.address(), onAnswer, onSilence));
         Envelope request = new Envelope(to.id(), from, number, question);
         if (isConnectionPerCall) {
-            Queue<Envelope> queue = queues.computeIfAbsent(to.address(), first -> new ArrayDeque<>());
+            Queue<Envelope> queue = queues.computeIfAbsent(to.address(), _ -> new ArrayDeque<>());
             queue.add(request);
             if (queue.size() > 1) {
                 return;
@@ -101,7 +101,7 @@ final class Calls {
 
     /** Runs a task after the time for which a request waits, unless {@link #clear} comes first. */
     void afterTimeout(Runnable task) {
-        await(context.self(), answerWithin, answer -> {}, task);
+        await(context.self(), answerWithin, _ -> {}, task);
     }
 
     void answer(Address to, Peer from, Envelope request, Body answer) {
@@ -120,7 +120,7 @@ final class Calls {
     void send(Peer from, Peer to, Body message) {
         Envelope envelope = new Envelope(to.id(), from, 0, message);
         if (to.address().equals(context.self())) {
-            ownMembers.perform(envelope, answer -> {}, () -> {});
+            ownMembers.perform(envelope, _ -> {}, () -> {});
             return;
         }
         context.send(to.address(), envelope);

@@ -123,7 +123,7 @@ final class ChordMember {
     }
 
     private boolean owns(BigInteger id) {
-        return entries.owns(id) || successors.get(0).equals(self);
+        return entries.owns(id) || successors.getFirst().equals(self);
     }
 
     /** Like {@link #findSuccessor}, but ignores a failed lookup. */
@@ -152,12 +152,12 @@ final class ChordMember {
     }
 
     private void onOwnSuccessor(ImmutableList<Peer> owners, Runnable onFailure) {
-        if (owners.isEmpty() || owners.get(0).equals(self)) {
+        if (owners.isEmpty() || owners.getFirst().equals(self)) {
             onFailure.run();
         } else if (config.rules() == Rules.ORIGINAL) {
-            link(Optional.empty(), ImmutableList.of(owners.get(0)));
+            link(Optional.empty(), ImmutableList.of(owners.getFirst()));
         } else {
-            askNeighbours(owners.get(0), (successor, its) -> adopt(Optional.empty(), successor, its), onFailure);
+            askNeighbours(owners.getFirst(), (successor, its) -> adopt(Optional.empty(), successor, its), onFailure);
         }
     }
 
@@ -171,7 +171,7 @@ final class ChordMember {
 
     /** Asks the successor for its predecessor, which may be a closer successor. */
     private void stabilize() {
-        Peer successor = successors.get(0);
+        Peer successor = successors.getFirst();
         if (successor.equals(self)) {
             predecessor.ifPresentOrElse(other -> link(predecessor, ImmutableList.of(other)), this::findRing);
         } else {
@@ -180,7 +180,7 @@ final class ChordMember {
     }
 
     private void onSuccessor(Peer successor, Neighbours neighbours) {
-        if (!isMember() || !successors.get(0).equals(successor)) {
+        if (!isMember() || !successors.getFirst().equals(successor)) {
             return;
         }
         ImmutableList<Peer> present = successorListFrom(successor, neighbours);
@@ -224,7 +224,7 @@ final class ChordMember {
      * it holds.
      */
     private void fixFingers() {
-        int nearFingers = fingers.setNearFingers(successors.get(0));
+        int nearFingers = fingers.setNearFingers(successors.getFirst());
         int following = Math.max(nearFingers, nextFinger + 1);
         boolean isRoundOver = following >= fingers.size();
         if (isRoundOver) {
@@ -253,7 +253,7 @@ final class ChordMember {
     private void checkPredecessor() {
         Peer asked = predecessor.orElse(self);
         if (!asked.equals(self)) {
-            askNeighbours(asked, (alive, its) -> {}, () -> onSilentPredecessor(asked));
+            askNeighbours(asked, (_, _) -> {}, () -> onSilentPredecessor(asked));
         }
     }
 
@@ -299,7 +299,7 @@ final class ChordMember {
 
     private void onLeaving(Peer leaver, Leaving leaving) {
         ImmutableList<Peer> left = without(successors, leaver);
-        Iterable<Peer> next = successors.get(0).equals(leaver) ? leaving.successors() : ImmutableList.of();
+        Iterable<Peer> next = successors.getFirst().equals(leaver) ? leaving.successors() : ImmutableList.of();
         Optional<Peer> before = predecessor.equals(Optional.of(leaver)) ? leaving.predecessor() : predecessor;
         link(before.filter(peer -> !peer.equals(self)), list(Iterables.concat(next, left, ImmutableList.of(self))));
     }
@@ -316,7 +316,7 @@ final class ChordMember {
             return;
         }
         drop(successor);
-        if (isMember() && !successors.get(0).equals(successor)) {
+        if (isMember() && !successors.getFirst().equals(successor)) {
             repair();
         }
     }
@@ -411,7 +411,7 @@ final class ChordMember {
             boolean hasNewPredecessor = before.isPresent() && !before.equals(predecessor);
             // A neighbour that fills a gap may have restarted, or joined during the failure, and so may lack entries.
             boolean isGapFilled = (hasNewPredecessor && predecessor.isEmpty() && entries.hasHadPredecessor())
-                    || (silent.contains(next.get(0)) && !successors.contains(next.get(0)));
+                    || (silent.contains(next.getFirst()) && !successors.contains(next.getFirst()));
             predecessor = before;
             successors = next;
             context.emit(new Linked(self, predecessor, successors));
@@ -429,7 +429,7 @@ final class ChordMember {
 
     private void findRecursively(BigInteger id, Found own, Consumer<LookupResult> onResult) {
         long call = calls.await(
-                own.closer().get(0).address(),
+                own.closer().getFirst().address(),
                 config.answerWithin().multipliedBy(RECURSIVE_PATIENCE),
                 answer -> {
                     FoundRecursively found = (FoundRecursively) answer;
@@ -443,9 +443,9 @@ final class ChordMember {
         if (!candidates.isEmpty()) {
             calls.ask(
                     self,
-                    candidates.get(0),
+                    candidates.getFirst(),
                     lookup,
-                    answer -> {},
+                    _ -> {},
                     () -> passOn(lookup, candidates.subList(1, candidates.size())));
         }
     }

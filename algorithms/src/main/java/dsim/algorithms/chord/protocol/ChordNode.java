@@ -117,7 +117,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
                         ring,
                         placed.isEmpty()
                                 ? config.format().peer(context.self())
-                                : own.apply(context.self()).get(0),
+                                : own.apply(context.self()).getFirst(),
                         context)
                 : context -> new ChordNode(config, nodes, ring, own.apply(context.self()), context);
     }
@@ -139,7 +139,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         isAway = false;
         if (isFirstStart && !ring.isEmpty()) {
             members.forEach(member -> member.createWithin(ring));
-        } else if (isFirstStart && config.join().isEmpty() && context.self().equals(nodes.get(0))) {
+        } else if (isFirstStart && config.join().isEmpty() && context.self().equals(nodes.getFirst())) {
             startAsFirstNode();
         } else {
             join();
@@ -154,7 +154,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     private void startAsFirstNode() {
         if (context.hasOtherProcesses() && nodes.size() > 1) {
-            discovery.begin(members.get(0).self, nodes.subList(1, nodes.size()));
+            discovery.begin(members.getFirst().self, nodes.subList(1, nodes.size()));
         } else {
             foundRing();
         }
@@ -207,17 +207,17 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
             return others.get(failedJoins / 2 % others.size());
         }
         return sessions == 0 && context.restoredState().isEmpty()
-                ? discovered.orElse(nodes.get(0))
+                ? discovered.orElse(nodes.getFirst())
                 : context.random("contact").pick(others);
     }
 
     /** Creates the ring with the first member of this node. The other members of the node join through that member. */
     private void foundRing() {
-        members.get(0).create();
+        members.getFirst().create();
         members.stream()
                 .skip(1)
-                .forEach(member ->
-                        member.join(members.get(0).self, () -> context.setTimer(new Timer.JoinAgain(), JOIN_PAUSE)));
+                .forEach(member -> member.join(
+                        members.getFirst().self, () -> context.setTimer(new Timer.JoinAgain(), JOIN_PAUSE)));
     }
 
     @Override
@@ -232,7 +232,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         }
         switch (message) {
             case Envelope envelope -> onEnvelope(from, envelope);
-            case Request request -> perform(request.action(), answer -> {});
+            case Request request -> perform(request.action(), _ -> {});
             case Leave _ -> leave();
         }
     }
@@ -250,13 +250,13 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
         if (envelope.call() < 0) {
             calls.onAnswer(envelope);
         } else if (envelope.body() instanceof Perform request) {
-            perform(request.action(), answer -> calls.answer(from, members.get(0).self, envelope, answer));
+            perform(request.action(), answer -> calls.answer(from, members.getFirst().self, envelope, answer));
         } else {
             onRequest(
                     envelope,
                     answer -> {
                         if (envelope.call() > 0) {
-                            calls.answer(from, members.get(0).self, envelope, answer);
+                            calls.answer(from, members.getFirst().self, envelope, answer);
                         }
                     },
                     () -> {});
@@ -265,7 +265,10 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
 
     private void perform(Action action, Consumer<Performed> onAnswer) {
         new ClientRequests(
-                        config, calls, members.get(0).self, (id, onResult) -> searchOwner(id, config.tries(), onResult))
+                        config,
+                        calls,
+                        members.getFirst().self,
+                        (id, onResult) -> searchOwner(id, config.tries(), onResult))
                 .perform(action, history.begin(action, onAnswer));
     }
 
@@ -328,7 +331,7 @@ public final class ChordNode implements Actor<ChordMessage, ChordNode.Timer> {
     }
 
     private void lookUpRandomKey() {
-        search(space.hash(Long.toString(context.random("keys").nextLong())), found -> {});
+        search(space.hash(Long.toString(context.random("keys").nextLong())), _ -> {});
         config.lookupEvery()
                 .ifPresent(mean -> context.setTimer(new Timer.RandomLookup(), exponential("lookups", mean)));
     }

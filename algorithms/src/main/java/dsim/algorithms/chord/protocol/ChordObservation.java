@@ -79,7 +79,7 @@ public sealed interface ChordObservation extends Observation {
             return switch (action) {
                 case Action.Put put ->
                     new Answered(
-                            "put", put.entries().get(0).key(), put.entries().size(), answer);
+                            "put", put.entries().getFirst().key(), put.entries().size(), answer);
                 case Action.Get get -> new Answered("get", get.key(), 1, answer);
                 case Action.Remove remove -> new Answered("remove", remove.key(), 1, answer);
                 case Action.Lookup lookup -> new Answered("lookup", lookup.key(), 1, answer);

@@ -99,10 +99,10 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
             Arrays.setAll(fingers, k -> space.owner(space.fingerStart(self.id(), k), ring));
             predecessor = ring.get((self.positionIn(ring) + ring.size() - 1) % ring.size());
             emitLinks();
-        } else if (config.join().isEmpty() && context.self().equals(nodes.get(0))) {
+        } else if (config.join().isEmpty() && context.self().equals(nodes.getFirst())) {
             emitLinks();
         } else {
-            join(new Peer(Envelope.ANY, config.join().orElse(nodes.get(0))));
+            join(new Peer(Envelope.ANY, config.join().orElse(nodes.getFirst())));
         }
     }
 
@@ -117,7 +117,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
             fingers[0] = successor;
             askForPeer(successor, new Body.GetPredecessor(), before -> {
                 predecessor = before;
-                ask(successor, new Body.SetPredecessor(self), done -> initFinger(1, contact));
+                ask(successor, new Body.SetPredecessor(self), _ -> initFinger(1, contact));
             });
         });
     }
@@ -149,7 +149,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         BigInteger last = space.cut(self.id().add(BigInteger.ONE).subtract(BigInteger.ONE.shiftLeft(k)));
         findPredecessor(last, route -> {
             notified = route.before;
-            ask(notified, new Body.UpdateFingerTable(self, k), done -> updateOthers(k + 1));
+            ask(notified, new Body.UpdateFingerTable(self, k), _ -> updateOthers(k + 1));
         });
     }
 
@@ -295,7 +295,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
     @Override
     public void onMessage(Address from, ChordMessage message) {
         if (message instanceof Request request) {
-            perform(request.action(), answer -> {});
+            perform(request.action(), _ -> {});
         } else if (message instanceof Envelope envelope) {
             if (envelope.call() < 0) {
                 calls.onAnswer(envelope);
@@ -365,7 +365,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
                         self,
                         newcomer,
                         new Body.Store(ImmutableList.of(entry)),
-                        done -> {
+                        _ -> {
                             entries.remove(entries.slotOf(entry));
                             moveEntries(newcomer);
                         },
@@ -390,7 +390,7 @@ final class ClassroomNode implements Actor<ChordMessage, Timer> {
         } else if (timer instanceof Timer.JoinAgain) {
             onStart();
         } else if (timer instanceof Timer.RandomLookup) {
-            search(space.hash(Long.toString(context.random("keys").nextLong())), found -> {});
+            search(space.hash(Long.toString(context.random("keys").nextLong())), _ -> {});
             planLookup();
         }
     }

@@ -32,7 +32,7 @@ final class ClientRequests {
     private final Function<String, Optional<BigInteger>> givenId;
 
     ClientRequests(IdSpace space, Calls calls, Peer self, Lookup lookup) {
-        this(space, calls, self, lookup, key -> Optional.empty(), false);
+        this(space, calls, self, lookup, _ -> Optional.empty(), false);
     }
 
     ClientRequests(ChordConfig config, Calls calls, Peer self, Lookup lookup) {
@@ -88,7 +88,7 @@ final class ClientRequests {
 
     /** Stores entries in the order of their identifiers: all up to the owner of the first one belong to it as well. */
     private void store(ImmutableList<Entry> entries, Consumer<Performed> onAnswer) {
-        BigInteger first = entries.get(0).id();
+        BigInteger first = entries.getFirst().id();
         lookup.search(first, found -> {
             BigInteger reach = found.owner()
                     .map(owner -> space.distance(first, owner.id()))

@@ -130,8 +130,8 @@ final class EntryStore {
     private void move(List<Entry> some) {
         before.filter(owner -> !owner.equals(self))
                 .ifPresent(owner -> Entry.batches(some)
-                        .forEach(batch -> calls.ask(
-                                self, owner, new Store(batch), done -> batch.forEach(this::onMoved), () -> {})));
+                        .forEach(batch ->
+                                calls.ask(self, owner, new Store(batch), _ -> batch.forEach(this::onMoved), () -> {})));
     }
 
     private void onMoved(Entry entry) {
@@ -143,7 +143,7 @@ final class EntryStore {
     /** A member that does not answer gets all copies later. */
     private void copy(Peer holder, List<Entry> some) {
         for (ImmutableList<Entry> batch : Entry.batches(some)) {
-            calls.ask(self, holder, new Copy(batch), done -> {}, () -> onSilence(holder));
+            calls.ask(self, holder, new Copy(batch), _ -> {}, () -> onSilence(holder));
         }
     }
 
@@ -186,7 +186,7 @@ final class EntryStore {
             return;
         }
         Peer holder = peers.next();
-        calls.ask(self, holder, copies, done -> copy(peers, missing - 1, copies, onEnd), () -> {
+        calls.ask(self, holder, copies, _ -> copy(peers, missing - 1, copies, onEnd), () -> {
             onSilence(holder);
             copy(peers, missing, copies, onEnd);
         });

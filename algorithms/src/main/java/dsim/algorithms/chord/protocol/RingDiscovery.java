@@ -32,13 +32,13 @@ final class RingDiscovery {
     /** Asks the other nodes, of which there is at least one. */
     void begin(Peer self, List<Address> others) {
         unanswered = others.size();
-        calls.await(self.address(), WAIT_MAX, answer -> {}, () -> end(Optional.empty()));
+        calls.await(self.address(), WAIT_MAX, _ -> {}, () -> end(Optional.empty()));
         for (Address node : others) {
             calls.ask(
                     self,
                     new Peer(Envelope.ANY, node),
                     new GetNeighbours(),
-                    answer -> end(Optional.of(node)),
+                    _ -> end(Optional.of(node)),
                     this::onSilence);
         }
     }

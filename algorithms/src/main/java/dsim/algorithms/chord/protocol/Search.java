@@ -81,10 +81,10 @@ final class Search {
     private void confirm(ImmutableList<Peer> owners) {
         if (owners.isEmpty()) {
             askClosest();
-        } else if (owners.get(0).equals(self)) {
+        } else if (owners.getFirst().equals(self)) {
             end(owners);
         } else {
-            Peer owner = owners.get(0);
+            Peer owner = owners.getFirst();
             asked.add(owner);
             calls.ask(
                     self,

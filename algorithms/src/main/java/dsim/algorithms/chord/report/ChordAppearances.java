@@ -254,8 +254,8 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
         // With a sketch, the player also hurries through the forming of the ring.
         Optional.ofNullable(members.get(lookup.self().id()))
                 .map(starter -> new Sketch.Rows(fingers.of(starter), ImmutableList.of()))
-                .ifPresent(table -> stages.set(0, stages.get(0).sketch(table)));
-        changed.put(KEY, mark.news(steps.get(steps.size() - 1)).stages(stages));
+                .ifPresent(table -> stages.set(0, stages.getFirst().sketch(table)));
+        changed.put(KEY, mark.news(steps.getLast()).stages(stages));
     }
 
     private Appearance markOf(LookedUp lookup, Map<Address, Appearance> changed) {
@@ -296,7 +296,7 @@ public final class ChordAppearances implements Function<TraceEvent, Map<Address,
 
     private Address place(Peer member) {
         return !hasVirtualMembers
-                        || first.computeIfAbsent(member.address(), node -> member.id())
+                        || first.computeIfAbsent(member.address(), _ -> member.id())
                                 .equals(member.id())
                 ? member.address()
                 : Address.of("(" + member.id() + ")", 0);

@@ -54,7 +54,7 @@ public final class ChordNarration {
                         (node, answered) -> nodeNames.apply(node) + ": " + answered.request() + " " + answered.key()
                                 + (answered.keys() == 1 ? "" : " and " + Numbers.counted(answered.keys() - 1, "other"))
                                 + (answered.answer().isOk() ? result(answered) : ": the owner does not answer"))
-                .on(Progress.class, (node, progress) -> stored(progress))
+                .on(Progress.class, (_, progress) -> stored(progress))
                 .on(Left.class, (node, left) -> names.withId(node, left.self()) + " is no longer a member")
                 .on(
                         Joined.class,
@@ -92,7 +92,7 @@ public final class ChordNarration {
         return answered.answer()
                 .value()
                 .map(value ->
-                        " = " + (value.size() == 1 ? value.values().asList().get(0) : value))
+                        " = " + (value.size() == 1 ? value.values().asList().getFirst() : value))
                 .orElse(answered.request().equals("get") ? ": there is no value" : "");
     }
 

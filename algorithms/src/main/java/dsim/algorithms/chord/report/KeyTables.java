@@ -73,7 +73,7 @@ final class KeyTables implements MessageSink {
     }
 
     private NavigableSet<BigInteger> heldBy(Peer member) {
-        return held.computeIfAbsent(member, first -> new TreeSet<>());
+        return held.computeIfAbsent(member, _ -> new TreeSet<>());
     }
 
     /** The first keys of a member, clockwise from its predecessor, so that its own keys come before its copies. */

@@ -87,7 +87,7 @@ final class CourseCodec implements Codec<ChordMessage> {
         } else if (body instanceof Body.UpdateFingerTable update) {
             return call(Method.UPDATE_FINGER_TABLE, number(update.newcomer().id()), Pickled.of(update.finger() + 1L));
         } else if (body instanceof Body.Store store) {
-            Entry entry = store.entries().get(0);
+            Entry entry = store.entries().getFirst();
             return call(Method.PUT, number(entry.id()), dict(entry.value()));
         } else if (body instanceof Body.Fetch fetch) {
             return call(Method.GET, number(fetch.id()));
@@ -145,7 +145,7 @@ final class CourseCodec implements Codec<ChordMessage> {
     private Body request(Pickled pickle) throws MalformedMessageException {
         if (pickle instanceof Pickled.Tuple call
                 && !call.items().isEmpty()
-                && call.items().get(0) instanceof Pickled.Text name) {
+                && call.items().getFirst() instanceof Pickled.Text name) {
             List<Pickled> arguments =
                     new ArrayList<>(call.items().subList(1, call.items().size()));
             arguments.removeIf(Pickled.None.class::isInstance);

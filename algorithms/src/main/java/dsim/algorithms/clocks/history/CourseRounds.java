@@ -42,7 +42,7 @@ public final class CourseRounds {
         names.on(event);
         Map<Address, Duration> reports = reported.get(event.node());
         if (event.subject() instanceof OffsetSeen seen) {
-            reported.computeIfAbsent(event.node(), master -> new HashMap<>()).put(seen.node(), seen.offset());
+            reported.computeIfAbsent(event.node(), _ -> new HashMap<>()).put(seen.node(), seen.offset());
         } else if (event.kind() == TraceEvent.Kind.CRASH) {
             reported.remove(event.node());
         } else if (event.kind() == TraceEvent.Kind.START) {

@@ -78,7 +78,7 @@ public final class EstimateErrors implements Condition, StateSink {
     public void on(TraceEvent event) {
         if (event.subject() instanceof ClockRead read) {
             Map<Instant, Long> answers =
-                    answeredAtNanos.computeIfAbsent(event.node().host(), first -> new LinkedHashMap<>());
+                    answeredAtNanos.computeIfAbsent(event.node().host(), _ -> new LinkedHashMap<>());
             answers.put(read.clock(), event.timeNanos());
             // Several readings may have the same text. The latest cannot precede the request that it answers.
             answers.put(PythonTime.asSent(read.clock()), event.timeNanos());
@@ -111,7 +111,7 @@ public final class EstimateErrors implements Condition, StateSink {
 
     /** A client keeps the attempt with the shortest round trip, a master the latest answer. */
     private void offer(Address estimator, Attempt attempt) {
-        Map<Address, Attempt> byClock = candidates.computeIfAbsent(estimator, first -> new HashMap<>());
+        Map<Address, Attempt> byClock = candidates.computeIfAbsent(estimator, _ -> new HashMap<>());
         Estimated estimate = attempt.estimate();
         Attempt kept = byClock.get(estimate.server());
         if (kept == null

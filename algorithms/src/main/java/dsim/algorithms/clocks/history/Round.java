@@ -30,7 +30,7 @@ public record Round(long atNanos, ImmutableList<Difference> differences, Duratio
     }
 
     public Address master() {
-        return differences.get(0).clock();
+        return differences.getFirst().clock();
     }
 
     public Duration correction(Difference difference) {

@@ -157,7 +157,7 @@ public final class TrueClocks {
     private void forget(Address node) {
         Reading last = latest.remove(node);
         if (last != null) {
-            offsets.computeIfPresent(last.offsetNanos(), (offset, clocks) -> clocks > 1 ? clocks - 1 : null);
+            offsets.computeIfPresent(last.offsetNanos(), (_, clocks) -> clocks > 1 ? clocks - 1 : null);
         }
     }
 

@@ -98,6 +98,6 @@ public final class UncorrectedClocks {
                 .map(Obstacle::reason)
                 .distinct()
                 .toList();
-        return Optional.of(subject + " never corrected" + (reasons.size() == 1 ? ": " + reasons.get(0) : ""));
+        return Optional.of(subject + " never corrected" + (reasons.size() == 1 ? ": " + reasons.getFirst() : ""));
     }
 }

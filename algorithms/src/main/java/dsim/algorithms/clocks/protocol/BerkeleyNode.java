@@ -124,7 +124,7 @@ public final class BerkeleyNode implements Actor<BerkeleyMessage, BerkeleyNode.T
         clock.sample();
         boolean isFirstStart = context.restoredState().isEmpty();
         context.persist(true);
-        if (isFirstStart && context.self().equals(nodes.get(0))) {
+        if (isFirstStart && context.self().equals(nodes.getFirst())) {
             becomeMaster();
         } else {
             awaitMaster();

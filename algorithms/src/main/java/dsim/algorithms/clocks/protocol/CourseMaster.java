@@ -111,7 +111,7 @@ public final class CourseMaster implements Actor<CourseMessage, CourseMaster.Tim
 
     /** The slave at an address. A new slave is registered. */
     private ConnectedSlave slave(Address address) {
-        return slaves.computeIfAbsent(address, any -> new ConnectedSlave(address, config, context));
+        return slaves.computeIfAbsent(address, _ -> new ConnectedSlave(address, config, context));
     }
 
     @Override

@@ -85,8 +85,8 @@ public record BerkeleyWorking(CourseRounds rounds, LongFunction<String> withSign
         if (absent.isEmpty()) {
             return held + ".";
         }
-        return held + ", but " + (count - absent.get(0).getValue()) + " of them without "
-                + absent.get(0).getKey().name()
+        return held + ", but " + (count - absent.getFirst().getValue()) + " of them without "
+                + absent.getFirst().getKey().name()
                 + (absent.size() == 1 ? "." : " (" + absent.size() + " slaves miss a round).");
     }
 

@@ -47,7 +47,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
         } else if (event.subject() instanceof ClockRead read) {
             Reading reading = TrueClocks.reading(event, read);
             if (reading.isTrueTimeKnown()) {
-                add(reading, clocks.computeIfAbsent(event.node(), first -> new ArrayList<>()));
+                add(reading, clocks.computeIfAbsent(event.node(), _ -> new ArrayList<>()));
             }
         }
     }
@@ -59,7 +59,7 @@ public final class ClockChart implements ReportObserver, MessageSink {
     private void restart(TraceEvent event) {
         clocks.remove(event.node());
         for (List<Reading> readings : Iterables.limit(clocks.values(), CLOCKS_MAX)) {
-            Reading last = readings.get(readings.size() - 1);
+            Reading last = readings.getLast();
             readings.clear();
             readings.add(new Reading(event.timeNanos(), last.offsetNanos(), last.boundNanos()));
         }

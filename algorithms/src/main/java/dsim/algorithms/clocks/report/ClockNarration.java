@@ -49,13 +49,13 @@ public final class ClockNarration {
             .on(TurnedAway.class, (node, away) -> node + " stops asking: " + away.reason())
             .on(OffsetSeen.class, (node, seen) -> sees(node, seen.node(), seen.offset()))
             .on(Suspicion.class, (node, suspicion) -> node + " suspects that " + suspicion.inWords())
-            .on(BecameMaster.class, (node, master) -> node + " is the master")
-            .on(GaveWay.class, (node, other) -> node + " is no longer the master")
+            .on(BecameMaster.class, (node, _) -> node + " is the master")
+            .on(GaveWay.class, (node, _) -> node + " is no longer the master")
             .on(
                     MasterDisconnected.class,
                     (node, lost) ->
                             node + " has no master: " + lost.reason() + ". Programs of this protocol elect no other")
-            .on(MasterLost.class, (node, lost) -> node + " misses its master and becomes a candidate");
+            .on(MasterLost.class, (node, _) -> node + " misses its master and becomes a candidate");
 
     private ClockNarration() {}
 

@@ -66,17 +66,17 @@ final class ConvergenceChart {
             endNanos = Long.MAX_VALUE; // this clock may start after the others have come together
         }
         if (nowNanos <= endNanos) {
-            ClockChart.add(reading, clocks.computeIfAbsent(node, first -> new ArrayList<>()));
+            ClockChart.add(reading, clocks.computeIfAbsent(node, _ -> new ArrayList<>()));
             noticeConvergence();
         }
     }
 
     private void noticeConvergence() {
         List<Long> offsets = clocks.values().stream()
-                .map(readings -> readings.get(readings.size() - 1).offsetNanos())
+                .map(readings -> readings.getLast().offsetNanos())
                 .sorted()
                 .toList();
-        double spread = (double) offsets.get(offsets.size() - 1) - offsets.get(0);
+        double spread = (double) offsets.getLast() - offsets.getFirst();
         largestSpread = Math.max(largestSpread, spread);
         if (!history.firstCorrections().isEmpty() && spread < TOGETHER * largestSpread) {
             endNanos = Math.min(endNanos, 2 * nowNanos);
@@ -92,7 +92,7 @@ final class ConvergenceChart {
         if (history.firstCorrections().isEmpty() || clocks.isEmpty()) {
             return Optional.empty();
         }
-        Reading first = clocks.firstEntry().getValue().get(0);
+        Reading first = clocks.firstEntry().getValue().getFirst();
         boolean hasCorrectTime = first.isTrueTimeKnown() && !history.showTimesOfDay();
         long zeroNanos = hasCorrectTime ? 0 : first.offsetNanos();
         String zero = hasCorrectTime ? "the correct time" : clocks.firstKey().host() + "'s uncorrected clock";
@@ -110,9 +110,9 @@ final class ConvergenceChart {
         long end = Math.min(endNanos, endOfRunNanos);
         clocks.forEach((node, readings) -> {
             List<Reading> toEnd = new ArrayList<>(readings);
-            Reading last = readings.get(readings.size() - 1);
+            Reading last = readings.getLast();
             if (end < NANOS_SHOWN_MIN) { // without latency, the correction comes at once, and nothing would precede it
-                toEnd.add(0, new Reading(-NANOS_SHOWN_MIN, readings.get(0).offsetNanos(), Double.NaN));
+                toEnd.addFirst(new Reading(-NANOS_SHOWN_MIN, readings.getFirst().offsetNanos(), Double.NaN));
             }
             if (history.running().containsKey(node)) {
                 toEnd.add(new Reading(Math.max(end, NANOS_SHOWN_MIN), last.offsetNanos(), Double.NaN));

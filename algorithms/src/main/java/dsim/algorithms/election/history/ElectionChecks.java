@@ -49,7 +49,7 @@ public final class ElectionChecks {
     }
 
     private static String agreement(Leadership leadership) {
-        String leader = leadership.name(leadership.holders().get(0));
+        String leader = leadership.name(leadership.holders().getFirst());
         if (leadership.live() == 1) {
             return leader + (leadership.hasFollowerTakenOver() ? " has taken over" : " leads, but is alone");
         }
@@ -172,12 +172,12 @@ public final class ElectionChecks {
                                 restarted.add(event.node());
                             }
                         },
-                        any -> !restarted.isEmpty(),
-                        any -> restarted.isEmpty()
+                        _ -> !restarted.isEmpty(),
+                        _ -> restarted.isEmpty()
                                 ? "no node restarted its election"
-                                : restarted.get(restarted.size() - 1).host() + " restarted its election, the last of "
+                                : restarted.getLast().host() + " restarted its election, the last of "
                                         + restarted.size() + " restarts",
-                        any -> restarted.stream().reduce((first, second) -> second))
+                        _ -> restarted.stream().reduce((_, second) -> second))
                 .judging("restart", restarted::size);
     }
 }

@@ -247,7 +247,7 @@ public final class ElectionHistory implements TraceSink {
         }
         election.isDisturbed |= hasGroupChanged && election.isUnderWay();
         if (election.leader.isEmpty() && leadership.isAgreed()) {
-            election.leader = Optional.of(leadership.holders().get(0).host());
+            election.leader = Optional.of(leadership.holders().getFirst().host());
             election.agreedAtNanos = event.timeNanos();
         } else if (election.leader.isEmpty() && leadership.outsider().isPresent()) {
             election.leader = leadership.outsider().map(ProcessId::toString);

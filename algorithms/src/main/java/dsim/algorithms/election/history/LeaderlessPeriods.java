@@ -95,8 +95,7 @@ public final class LeaderlessPeriods implements StateSink {
 
     private void onStart(long nowNanos) {
         if (!open && nowNanos == electionAtNanos) {
-            endedNanos.remove(
-                    endedNanos.size() - 1); // the nodes agreed only because this node had not had its turn yet
+            endedNanos.removeLast(); // the nodes agreed only because this node had not had its turn yet
         } else if (!open || (waiting.isEmpty() && nowNanos - lastStepNanos > SILENCE_NANOS)) {
             elections++;
             electionAtNanos = nowNanos;

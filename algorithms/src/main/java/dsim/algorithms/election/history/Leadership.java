@@ -168,7 +168,7 @@ public final class Leadership implements RoleTracker, StateSink {
     public boolean isAgreed() {
         return holders.size() == 1
                 && accepted.size() == live
-                && accepted.count(status(holders.get(0)).self()) == live;
+                && accepted.count(status(holders.getFirst()).self()) == live;
     }
 
     /** Whether all live nodes follow the same leader, which may be another program. */

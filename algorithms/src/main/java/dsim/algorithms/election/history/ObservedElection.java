@@ -158,7 +158,7 @@ public final class ObservedElection {
 
     /** The highest node that has started and won more than once. */
     public Optional<Address> repeatedWinner() {
-        return ranking().reverse().stream()
+        return ranking().reversed().stream()
                 .filter(node -> holders.count(node) > 1 && winners.count(node) > 1)
                 .findFirst();
     }

@@ -67,7 +67,7 @@ public final class Electorate {
                 return sorted.get(i - 1);
             }
         }
-        return sorted.isEmpty() ? Duration.ZERO : sorted.get(sorted.size() - 1);
+        return sorted.isEmpty() ? Duration.ZERO : sorted.getLast();
     }
 
     /**
@@ -103,7 +103,7 @@ public final class Electorate {
 
     /** The member that wins if all are alive. */
     public Member highest() {
-        return ladder.get(ladder.size() - 1);
+        return ladder.getLast();
     }
 
     /**

@@ -135,7 +135,7 @@ public final class ElectionAppearances implements Function<TraceEvent, Map<Addre
             return leadership.live() < 2
                     ? ""
                     : "all running members follow "
-                            + leadership.holders().get(0).host();
+                            + leadership.holders().getFirst().host();
         } else if (event.kind() != TraceEvent.Kind.OBSERVATION) {
             return "";
         }

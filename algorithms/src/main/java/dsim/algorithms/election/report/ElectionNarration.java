@@ -47,7 +47,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
      * @param words the messages that are narrated, each with its name
      */
     public ElectionNarration(ImmutableMap<Class<?>, String> words) {
-        this(words, message -> "");
+        this(words, _ -> "");
     }
 
     /**
@@ -83,7 +83,7 @@ public final class ElectionNarration implements Function<TraceEvent, Optional<St
                 Optional.of(process + " "
                         + (event.subject() instanceof FaultKind cause ? cause : FaultKind.CRASH).presentTense());
             case TIMER ->
-                answerTimeout.filter(event.subject()::equals).map(timer -> process + " times out: no OK has arrived");
+                answerTimeout.filter(event.subject()::equals).map(_ -> process + " times out: no OK has arrived");
             case PAUSE -> Optional.of(process + " is paused");
             case RESUME -> Optional.of(process + " resumes");
             case OBSERVATION ->

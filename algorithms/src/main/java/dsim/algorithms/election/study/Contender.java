@@ -32,7 +32,7 @@ public record Contender(String algorithm, String run, Detection detection, IntUn
 
     /** An algorithm that never gives up waiting. */
     public static Contender withoutTimeouts(String algorithm, String run) {
-        return new Contender(algorithm, run, Detection.NONE, live -> 0);
+        return new Contender(algorithm, run, Detection.NONE, _ -> 0);
     }
 
     boolean hasProbes() {

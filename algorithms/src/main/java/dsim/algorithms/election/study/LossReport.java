@@ -115,7 +115,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
 
     /** The conclusion at the highest loss. */
     private Stream<String> shortConclusion(List<LossResult> ofSize, boolean namesSize) {
-        List<String> all = Lists.reverse(conclusionsByLoss(ofSize)).get(0);
+        List<String> all = conclusionsByLoss(ofSize).reversed().getFirst();
         int room = results.size() > FEW_ROWS ? 1 : SENTENCES_BESIDE_TWO_LOSSES;
         List<String> sentences =
                 Lists.newArrayList(namesSize || hasRoomForCommand() ? all : Iterables.limit(all, room));
@@ -138,7 +138,7 @@ record LossReport(ImmutableList<LossResult> results, Starter starter, int runs, 
     }
 
     private static String nodes(List<LossResult> ofSize) {
-        return ofSize.get(0).trial().live() + " live nodes";
+        return ofSize.getFirst().trial().live() + " live nodes";
     }
 
     private static Chart timeAgreedChart(List<LossResult> ofSize) {

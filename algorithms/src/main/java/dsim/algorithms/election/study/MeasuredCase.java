@@ -80,7 +80,7 @@ record MeasuredCase(
 
     /** An algorithm in the situation of its {@link ClosedForms}, from all its elections. */
     static MeasuredCase own(List<CountedElection> rows) {
-        ClosedForms forms = rows.get(0).algorithm();
+        ClosedForms forms = rows.getFirst().algorithm();
         return new MeasuredCase(
                 forms.algorithm(),
                 Optional.empty(),
@@ -94,7 +94,7 @@ record MeasuredCase(
     /** An algorithm in a situation in which it is compared, from all its elections. */
     static MeasuredCase of(Comparison comparison, List<CountedElection> rows) {
         return new MeasuredCase(
-                rows.get(0).algorithm().algorithm(),
+                rows.getFirst().algorithm().algorithm(),
                 Optional.of(comparison),
                 comparison.variable(),
                 comparison.best(),

@@ -125,7 +125,7 @@ public final class Greetings implements MessageSink {
             failuresByReason.merge(silent.why(), 1L, Long::sum);
         } else if (event.kind() == TraceEvent.Kind.CRASH && client.tookNanos.isEmpty()) {
             client.hasCrashed = true;
-            client.withoutList = client.withoutList.map(any -> "the client crashes first");
+            client.withoutList = client.withoutList.map(_ -> "the client crashes first");
         } else if (event.subject() instanceof Finished) {
             client.tookNanos = OptionalLong.of(event.timeNanos() - client.startNanos);
             if (client.withoutList.isEmpty()) {
@@ -146,7 +146,7 @@ public final class Greetings implements MessageSink {
 
     /** {@code members-greeted}: each client has the list of members, and an answer or a failure for each member. */
     public Condition membersGreeted() {
-        return Condition.reading(this, any -> unfinished.isEmpty(), Greetings::explanation, any -> Optional.empty())
+        return Condition.reading(this, _ -> unfinished.isEmpty(), Greetings::explanation, _ -> Optional.empty())
                 .judging("answer", () -> answers)
                 .advising("Make sure that a member can answer in time");
     }

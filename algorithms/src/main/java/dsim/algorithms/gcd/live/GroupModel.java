@@ -147,7 +147,7 @@ public final class GroupModel implements LiveModel {
         }
         long start = hasJoined ? now : Math.min(LEAD / 2, BETWEEN_JOINS * (others.size() + 1));
         String name = "other" + (others.size() + 1);
-        return Optional.of(others.computeIfAbsent(id, any -> new Member(name, start, hasJoined ? now : LEAD - 1)));
+        return Optional.of(others.computeIfAbsent(id, _ -> new Member(name, start, hasJoined ? now : LEAD - 1)));
     }
 
     /** A member that is heard again has been down only if its port shows it. */

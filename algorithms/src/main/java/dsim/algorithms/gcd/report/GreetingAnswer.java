@@ -24,7 +24,7 @@ public record GreetingAnswer(Greetings history) implements PassiveObserver {
         if (clients.isEmpty()) {
             return ImmutableList.of();
         }
-        Client first = clients.get(0);
+        Client first = clients.getFirst();
         List<Reply> replies = first.replies();
         String who = clients.size() == 1 ? "the client" : first.name;
         String result = first.withoutList()

@@ -105,7 +105,7 @@ public final class FuzzingPeer implements Actor<RawMessage, FuzzingPeer.Timer> {
     private void onMembers(ByteString answer) {
         try {
             members = GroupValues.addresses(PickleReader.read(PickleLimits.ofBytes(1 << 16), answer.toByteArray()));
-        } catch (MalformedMessageException e) {
+        } catch (MalformedMessageException _) {
             members = ImmutableList.of();
         }
         context.close(gcd);

@@ -62,7 +62,7 @@ public final class GroupCodec implements Codec<GroupMessage> {
     private boolean isText;
 
     GroupCodec(GroupTransport transport, Address self) {
-        this(transport, self, transport::format, (value, message) -> {});
+        this(transport, self, transport::format, (_, _) -> {});
     }
 
     /** A codec whose format may change with what is read. */

@@ -118,7 +118,7 @@ final class PeerMessages {
             boolean isTriple = items.size() == 3;
             return Optional.of(new Parts(
                     verb.value(),
-                    items.size() > 1 ? present(items.get(items.size() - 1)) : Optional.empty(),
+                    items.size() > 1 ? present(items.getLast()) : Optional.empty(),
                     isTriple ? GroupValues.id(items.get(1)) : Optional.empty(),
                     Optional.empty(),
                     isTriple));
@@ -191,7 +191,7 @@ final class PeerMessages {
 
     /** {@code (id, members)}, or {@code (id, None)}. */
     private static Optional<ProcessId> wrappedId(Parts parts) {
-        return parts.data().flatMap(GroupValues::pair).flatMap(pair -> GroupValues.id(pair.get(0)));
+        return parts.data().flatMap(GroupValues::pair).flatMap(pair -> GroupValues.id(pair.getFirst()));
     }
 
     private static Optional<ProcessId> sender(Parts parts) {

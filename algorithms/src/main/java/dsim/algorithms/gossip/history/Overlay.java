@@ -29,7 +29,7 @@ public final class Overlay extends OverlayGraph implements StateSink {
     private final AddressNumbers numbers = new AddressNumbers();
     private final List<Peer> peers = new ArrayList<>();
     private long changes;
-    private IntConsumer onDegree = number -> {};
+    private IntConsumer onDegree = _ -> {};
 
     private static final class Peer {
         private boolean hasJoined;

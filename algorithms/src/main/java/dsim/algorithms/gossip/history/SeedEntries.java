@@ -37,7 +37,7 @@ public final class SeedEntries implements StateSink {
 
     private Map<Address, PeerId> listOf(Address seed) {
         active.add(seed);
-        return lists.computeIfAbsent(seed, first -> new HashMap<>());
+        return lists.computeIfAbsent(seed, _ -> new HashMap<>());
     }
 
     /** The list of each seed. For a seed that is down, this is its last list. */

@@ -87,7 +87,7 @@ public final class SeedLists implements StateSink {
     }
 
     private SeedState seed(Address node) {
-        return seeds.computeIfAbsent(node, unknown -> new SeedState());
+        return seeds.computeIfAbsent(node, _ -> new SeedState());
     }
 
     private void onList(SeedState seed, ImmutableList<PeerEntry> list) {

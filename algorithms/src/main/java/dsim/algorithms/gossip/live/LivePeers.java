@@ -55,7 +55,7 @@ public final class LivePeers implements AdvisingObserver {
 
     public LivePeers(LabPeer.Config config) {
         this.config = config;
-        this.deaths = new Deaths(peer -> config.detection().misses());
+        this.deaths = new Deaths(_ -> config.detection().misses());
         this.sleep = new PeerSleep(config.detection());
     }
 

@@ -20,7 +20,7 @@ public record LiveSeed(ImmutableList<Address> listedAddresses, Deaths deaths, Se
         implements AdvisingObserver {
 
     public LiveSeed(ImmutableList<Address> listedAddresses) {
-        this(listedAddresses, new Deaths(noPeer -> 0), new SeedEntries());
+        this(listedAddresses, new Deaths(_ -> 0), new SeedEntries());
     }
 
     @Override

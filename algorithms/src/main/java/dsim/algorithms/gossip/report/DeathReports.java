@@ -88,7 +88,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
         List<Removal> removed = deaths.removals().stream()
                 .filter(removal -> removal.dead().equals(peer))
                 .toList();
-        String reporters = about.isEmpty() ? removed.get(0).reporter().orElse("a peer") : reporters(about);
+        String reporters = about.isEmpty() ? removed.getFirst().reporter().orElse("a peer") : reporters(about);
         // The lists of seeds in other programs cannot be seen.
         boolean areSeedsKnown = !entries.ofRunningSeeds().isEmpty() || !removed.isEmpty();
         return peer.name() + " is reported dead by " + reporters
@@ -96,7 +96,7 @@ public record DeathReports(Deaths deaths, SeedEntries entries) implements Passiv
     }
 
     private static String reporters(List<Report> about) {
-        Report first = about.get(0);
+        Report first = about.getFirst();
         List<String> names = about.stream().map(Report::reporter).distinct().toList();
         String reporters = DeathWords.reporters(names, first.atNanos());
         if (first.misses() == 0) {

@@ -218,7 +218,7 @@ public final class GossipAppearances implements Function<TraceEvent, Map<Address
 
     /** Lets the story follow a neighbour of a silent peer if there is room, and returns whether it does. */
     private boolean follows(String neighbour, String silent) {
-        Set<String> followed = witnesses.computeIfAbsent(silent, first -> new LinkedHashSet<>());
+        Set<String> followed = witnesses.computeIfAbsent(silent, _ -> new LinkedHashSet<>());
         if (followed.size() < TOLD_MAX) {
             followed.add(neighbour);
         }

@@ -72,7 +72,7 @@ public record GossipTheory(
     private static Optional<Double> loss(Deployment<PeerConfig> run) {
         boolean isSteady = run.faults().entries().stream()
                 .allMatch(entry -> entry.fault().kind().fitsCrashRecovery());
-        Link link = run.links().get(0);
+        Link link = run.links().getFirst();
         return isSteady
                         && run.links().size() == 1
                         && link.duplicate() == 0

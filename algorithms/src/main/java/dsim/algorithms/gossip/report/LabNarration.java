@@ -39,7 +39,7 @@ public final class LabNarration {
             .on(
                     GossipReceived.class,
                     (node, gossip) -> node + " receives from " + gossip.sender() + ": " + gossip.text())
-            .on(Irregular.class, (node, irregular) -> irregular.program() + " " + irregular.what());
+            .on(Irregular.class, (_, irregular) -> irregular.program() + " " + irregular.what());
 
     private LabNarration() {}
 }

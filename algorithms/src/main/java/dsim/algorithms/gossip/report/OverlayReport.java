@@ -64,7 +64,7 @@ public record OverlayReport(Overlay overlay, Deliveries deliveries, Failures fai
                 ? names + " joined late, so it need not get earlier messages."
                 : Numbers.counted(late.size(), "peer") + " joined late, so they need not get earlier messages.";
         String extent = names + (late.size() == 1 ? " may miss " : " may miss up to ")
-                + Numbers.grouped(late.get(0).missed())
+                + Numbers.grouped(late.getFirst().missed())
                 + " of " + Numbers.counted(deliveries.originated(), "message") + ".";
         return Answer.in(List.of(
                 doLatecomersMatter() ? Answer.of(excuse) : Emphasis.DETAIL.of(excuse), Emphasis.DETAIL.of(extent)));

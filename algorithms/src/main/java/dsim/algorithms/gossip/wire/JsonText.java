@@ -33,7 +33,7 @@ final class JsonText {
         }
         try {
             return Optional.of(JsonParser.any().withLazyNumbers().from(value));
-        } catch (JsonParserException e) {
+        } catch (JsonParserException _) {
             return Optional.empty();
         }
     }

@@ -190,7 +190,7 @@ public final class LabCodec implements Codec<LabMessage> {
                 .flatMap(each -> each.texts().read(new Form(each, flaw), text).stream())
                 .findFirst();
         return message.filter(found -> readsReporter && found instanceof LabMessage.DeadNode)
-                .flatMap(any -> Dialect.DEGREES.texts().read(new Form(Dialect.DEGREES, flaw), text))
+                .flatMap(_ -> Dialect.DEGREES.texts().read(new Form(Dialect.DEGREES, flaw), text))
                 .or(() -> message);
     }
 

@@ -46,7 +46,7 @@ final class CalendarTime {
                         LocalDate.of(number(dayFirst, 4), month, number(dayFirst, 1)), cell.substring(dayFirst.end()));
             }
             return Optional.empty();
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty();
         }
     }

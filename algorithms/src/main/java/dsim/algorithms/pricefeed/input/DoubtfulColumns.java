@@ -65,7 +65,7 @@ final class DoubtfulColumns {
     }
 
     private static TableException mistake(DelimitedTable table, int column, String reason) {
-        TableRow first = table.sample().get(0);
+        TableRow first = table.sample().getFirst();
         return table.mistake(first, column, Cells.shown(first.cell(column)) + reason);
     }
 }

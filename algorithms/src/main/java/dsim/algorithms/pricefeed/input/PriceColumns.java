@@ -56,7 +56,8 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
         List<Integer> bidSizes = table.columnsNamed("bid" + SIZE);
         List<Integer> askSizes = table.columnsNamed("ask" + SIZE);
         boolean hasSizes = prices.size() == 2 && bidSizes.size() == 1 && askSizes.size() == 1;
-        return new PriceColumns(prices, units, hasSizes ? List.of(bidSizes.get(0), askSizes.get(0)) : List.of());
+        return new PriceColumns(
+                prices, units, hasSizes ? List.of(bidSizes.getFirst(), askSizes.getFirst()) : List.of());
     }
 
     /**
@@ -100,7 +101,7 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
                 .filter(table.columnsOf(Cells::isNumber)::containsAll)
                 .map(both -> {
                     QuoteCells cells = new QuoteCells(table, -1, both);
-                    TableRow row = table.sample().get(0);
+                    TableRow row = table.sample().getFirst();
                     return cells.price(row, both.get(0), 1) <= cells.price(row, both.get(1), 1)
                             ? both
                             : List.of(both.get(1), both.get(0));
@@ -129,9 +130,9 @@ record PriceColumns(List<Integer> prices, Optional<Integer> units, List<Integer>
                 continue;
             }
             throw table.mistake(
-                    table.sample().get(0),
+                    table.sample().getFirst(),
                     column,
-                    Cells.shown(table.hasHeader() ? table.name(column) : values.get(0)) + " " + advice);
+                    Cells.shown(table.hasHeader() ? table.name(column) : values.getFirst()) + " " + advice);
         }
     }
 

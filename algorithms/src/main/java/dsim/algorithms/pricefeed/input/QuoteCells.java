@@ -116,7 +116,7 @@ final class QuoteCells {
     String review(int time, List<Integer> used, boolean hasBothSides) {
         List<Integer> all = new ArrayList<>(used);
         if (isCalendar(time)) {
-            int date = dates.contains(time) ? time : dates.get(0);
+            int date = dates.contains(time) ? time : dates.getFirst();
             all.add(date);
             if (table.sample().stream().anyMatch(row -> !row.cell(date).contains(":"))) {
                 hours.stream().limit(1).forEach(all::add);
@@ -193,7 +193,7 @@ final class QuoteCells {
         if (column < 0) {
             return 0;
         } else if (isCalendar(column)) {
-            return calendarMicros(row, dates.contains(column) ? column : dates.get(0));
+            return calendarMicros(row, dates.contains(column) ? column : dates.getFirst());
         }
         String cell = row.cell(column);
         String unit = Cells.unit(cell);
@@ -230,10 +230,10 @@ final class QuoteCells {
         hasDates = true;
         String date = SlashDates.matches(row.cell(column))
                 ? slashDates
-                        .computeIfAbsent(column, any -> new SlashDates(table, column))
+                        .computeIfAbsent(column, _ -> new SlashDates(table, column))
                         .yearFirst(row)
                 : row.cell(column);
-        String time = hours.isEmpty() || date.contains(":") ? date : date + " " + row.cell(hours.get(0));
+        String time = hours.isEmpty() || date.contains(":") ? date : date + " " + row.cell(hours.getFirst());
         return (numericDates.contains(column) ? numericMicros(row, date) : CalendarTime.micros(time))
                 .filter(Quote::isTime)
                 .orElseThrow(() -> table.mistake(
@@ -245,7 +245,7 @@ final class QuoteCells {
 
     private Optional<Long> numericMicros(TableRow row, String date) {
         boolean hasHour = !hours.isEmpty() && date.matches("[0-9]+");
-        return CalendarTime.micros("1970-01-01 " + (hasHour ? row.cell(hours.get(0)) : "00:00"))
+        return CalendarTime.micros("1970-01-01 " + (hasHour ? row.cell(hours.getFirst()) : "00:00"))
                 .flatMap(hour -> NumericDates.micros(date).map(day -> day + hour));
     }
 
@@ -288,7 +288,7 @@ final class QuoteCells {
         }
         QuoteScript script = new QuoteScript(rows.build());
         boolean needsSorting = script.needsSorting();
-        Quote first = needsSorting ? Collections.min(quotes, BY_TIME) : quotes.get(0);
+        Quote first = needsSorting ? Collections.min(quotes, BY_TIME) : quotes.getFirst();
         return new QuoteTable(
                 script,
                 hasDates || script.hasUnixTimes() ? first.micros() : 0,

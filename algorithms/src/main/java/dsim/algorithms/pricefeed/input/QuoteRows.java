@@ -145,7 +145,7 @@ final class QuoteRows {
                     micros,
                     pair.get(0),
                     pair.get(1),
-                    cells.price(row, price.prices().get(0), price.units(table, row)));
+                    cells.price(row, price.prices().getFirst(), price.units(table, row)));
             return;
         }
         for (Offer.Side side : List.of(Offer.Side.BID, Offer.Side.ASK)) {
@@ -177,19 +177,17 @@ final class QuoteRows {
         if (table.hasHeader() || currencies.size() != (codes.isEmpty() ? 1 : 2)) {
             return Optional.empty();
         }
-        int base = currencies.get(0);
+        int base = currencies.getFirst();
         return PriceColumns.lastAsBidAndAsk(table).flatMap(price -> {
             List<Integer> others =
-                    table.columns(column -> column < price.prices().get(0) && !currencies.contains(column));
+                    table.columns(column -> column < price.prices().getFirst() && !currencies.contains(column));
             List<Integer> dates = QuoteCells.dateColumns(table);
             int time = others.isEmpty() ? -1 : others.get(0);
-            TableRow first = table.sample().get(0);
+            TableRow first = table.sample().getFirst();
             boolean isTime = others.size() < 2
                     ? time < base || dates.contains(time) || QuoteCells.isUnixTime(first.cell(time))
                     : others.size() == 2 && dates.contains(time) && QuoteCells.isTimeOfDay(first.cell(others.get(1)));
-            return isTime
-                    ? Optional.of(new Columns(time, base, currencies.get(currencies.size() - 1), price))
-                    : Optional.empty();
+            return isTime ? Optional.of(new Columns(time, base, currencies.getLast(), price)) : Optional.empty();
         });
     }
 
@@ -206,7 +204,7 @@ final class QuoteRows {
         }
         if (table.columnsNamed(BASE).isEmpty() && table.columnsNamed(QUOTE).isEmpty()) {
             if (codes.size() == 1 && !table.columnsNamed(CODE).isEmpty()) {
-                return Optional.of(beside(table, codes.get(0), -1));
+                return Optional.of(beside(table, codes.getFirst(), -1));
             }
             boolean isUsual = codes.equals(List.of(1, 2))
                     && !Cells.key(table.name(0)).matches(INDEX + "|" + PRICE + "|" + PriceColumns.UNITS)
@@ -285,11 +283,11 @@ final class QuoteRows {
             String name = Cells.key(table.name(other));
             if (!price.used().contains(other)
                     && ((other < base && quote >= 0 && !name.matches(INDEX)) || name.matches(".*(time|date).*"))) {
-                if (table.sample().get(0).cell(other).contains("/")) {
+                if (table.sample().getFirst().cell(other).contains("/")) {
                     return new Columns(other, base, quote, price); // so that the error names the forms of a date
                 }
                 throw table.mistake(
-                        table.sample().get(0),
+                        table.sample().getFirst(),
                         other,
                         Cells.shown(table.name(other))
                                 + " may be the time or a further column: name it 'seconds' or 'date', or remove it");

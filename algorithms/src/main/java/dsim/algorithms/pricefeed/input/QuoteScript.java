@@ -43,7 +43,8 @@ public record QuoteScript(ImmutableList<Row> rows) {
 
     /** The time from the arrival of the first row to the arrival of the last row. */
     public Duration length() {
-        return Duration.of(rows.reverse().get(0).arrivesMicros() - rows.get(0).arrivesMicros(), ChronoUnit.MICROS);
+        return Duration.of(
+                rows.reversed().getFirst().arrivesMicros() - rows.getFirst().arrivesMicros(), ChronoUnit.MICROS);
     }
 
     /**

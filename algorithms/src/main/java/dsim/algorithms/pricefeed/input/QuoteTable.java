@@ -41,7 +41,7 @@ public record QuoteTable(QuoteScript script, long originMicros, String summary, 
             return CurrencyColumns.read(RateSquare.withHeader(text)).orElseGet(() -> QuoteRows.read(text, true));
         } catch (IllegalArgumentException asWritten) {
             try {
-                return CurrencyColumns.read(RateSquare.withHeader(withCapitals(text, line -> true)))
+                return CurrencyColumns.read(RateSquare.withHeader(withCapitals(text, _ -> true)))
                         .or(() -> QuoteRows.readIfCurrenciesAreClear(
                                 withCapitals(text, CharMatcher.inRange('0', '9')::matchesNoneOf)))
                         .orElseThrow(() -> asWritten);

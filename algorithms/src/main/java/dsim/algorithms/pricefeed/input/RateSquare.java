@@ -76,7 +76,7 @@ final class RateSquare {
                 column -> CurrencyNames.isAnyCode(table.name(column)) && !CurrencyNames.isPair(table.name(column)));
         List<TableRow> rows = table.sample();
         boolean mayBeMatrix = rates.size() > 1
-                && (rates.get(0) == 0 || table.isIndex(0))
+                && (rates.getFirst() == 0 || table.isIndex(0))
                 && table.columnsNamed(QuoteCells.TIME + "|date|day").isEmpty()
                 && rows.stream().noneMatch(row -> row.has(CurrencyNames::isAnyCode))
                 && rows.stream().allMatch(row -> rates.stream().map(row::cell).anyMatch(RateSquare::mayBeDiagonal))
@@ -85,10 +85,10 @@ final class RateSquare {
                         .allMatch(column -> rows.stream().anyMatch(row -> mayBeDiagonal(row.cell(column))));
         if (mayBeMatrix && Iterables.size(table.raggedRows()) == rates.size()) {
             throw table.mistake(
-                    rows.get(0),
+                    rows.getFirst(),
                     0,
                     "the table looks like a matrix of cross rates, but its rows have no names: add a first column"
-                            + " 'from' with the currency of each row, such as " + table.name(rates.get(0)));
+                            + " 'from' with the currency of each row, such as " + table.name(rates.getFirst()));
         }
     }
 

@@ -49,7 +49,7 @@ final class Datagrams {
         for (Quote quote : quotes) {
             List<Currency> pair =
                     List.of(Comparators.min(quote.base(), quote.in()), Comparators.max(quote.base(), quote.in()));
-            pairs.computeIfAbsent(pair, any -> new ArrayList<>()).add(quote);
+            pairs.computeIfAbsent(pair, _ -> new ArrayList<>()).add(quote);
         }
         List<List<Quote>> datagrams = new ArrayList<>();
         List<Quote> last = new ArrayList<>();

@@ -167,7 +167,7 @@ final class Fluctuation {
     /** Reverses a cycle, and keeps its first currency. */
     private static ImmutableList<Currency> backwards(ImmutableList<Currency> cycle) {
         return ImmutableList.<Currency>builder()
-                .add(cycle.get(0))
+                .add(cycle.getFirst())
                 .addAll(cycle.subList(1, cycle.size()).reverse())
                 .build();
     }

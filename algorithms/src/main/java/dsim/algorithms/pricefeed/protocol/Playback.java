@@ -26,7 +26,7 @@ final class Playback {
      */
     Playback(QuoteScript script, Duration uptime, long nowMicros) {
         this.rows = script.rows();
-        this.firstMicros = rows.get(0).arrivesMicros();
+        this.firstMicros = rows.getFirst().arrivesMicros();
         this.begun = uptime;
         this.begunMicros = nowMicros;
     }

@@ -48,6 +48,6 @@ public final class FeedNarration {
 
     private static String route(Planted planted) {
         return planted.cycle().stream().map(Currency::toString).collect(Collectors.joining(" → ")) + " → "
-                + planted.cycle().get(0);
+                + planted.cycle().getFirst();
     }
 }

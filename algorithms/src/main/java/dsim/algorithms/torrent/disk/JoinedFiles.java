@@ -100,7 +100,7 @@ final class JoinedFiles {
         }
         try {
             return access.transfer(folder.file(file), bytes, position);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return 0;
         }
     }

@@ -97,7 +97,7 @@ public final class PieceFiles implements CopyingStorage<TorrentMessage> {
                 if (!file.isPadding()) {
                     folder.file(file);
                 }
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 // its pieces are missing
             }
         }
@@ -131,7 +131,7 @@ public final class PieceFiles implements CopyingStorage<TorrentMessage> {
         byte[] bytes = block.block().bytes().orElseThrow().toByteArray();
         existing.beforeWriting(index, block.begin(), bytes);
         files.write(index, block.begin(), bytes);
-        Map<Integer, Integer> blocks = written.computeIfAbsent(index, each -> new HashMap<>());
+        Map<Integer, Integer> blocks = written.computeIfAbsent(index, _ -> new HashMap<>());
         blocks.put(block.begin(), bytes.length);
         if (blocks.values().stream().mapToLong(size -> size).sum() < torrent.lengthOf(index)) {
             return Optional.empty();

@@ -104,7 +104,7 @@ final class TargetFolder {
                 throw new FileSystemException(path.toString(), null, "not a folder");
             }
         }
-        return child(path, entry.path().get(entry.path().size() - 1));
+        return child(path, entry.path().getLast());
     }
 
     private static Path child(Path folder, String name) throws FileSystemException {

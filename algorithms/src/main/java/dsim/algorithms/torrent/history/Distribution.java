@@ -39,7 +39,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
 
     public static Distribution ofSwarm(List<NodeGroup<SwarmConfig>> groups) {
         return new Distribution(
-                groups.get(0).config().content().torrent(),
+                groups.getFirst().config().content().torrent(),
                 groups.stream()
                         .map(group -> party(
                                 group,
@@ -64,7 +64,7 @@ public record Distribution(Torrent torrent, ImmutableList<Party> parties, boolea
                 parties.add(party(group, clients, false, false));
             }
         }
-        return new Distribution(groups.get(0).config().content().torrent(), parties.build(), true);
+        return new Distribution(groups.getFirst().config().content().torrent(), parties.build(), true);
     }
 
     private static Party party(NodeGroup<?> group, ImmutableList<Address> nodes, boolean hasFile, boolean isUploading) {

@@ -134,8 +134,7 @@ public final class Downloads implements MessageSink {
     /** A download lasts from the first join until the node first has the file, however often the node restarts. */
     private void onJoined(TraceEvent event, Joined joined) {
         Member member = members.computeIfAbsent(
-                event.node().host(),
-                first -> new Member(event.timeNanos(), joined.missing() == 0, joined.isFreeRider()));
+                event.node().host(), _ -> new Member(event.timeNanos(), joined.missing() == 0, joined.isFreeRider()));
         member.leftAt = NEVER;
         if (joined.missing() == 0) {
             onCompleted(event, member); // it may have crashed just after it had stored the last piece
@@ -211,7 +210,7 @@ public final class Downloads implements MessageSink {
         long complete = members.values().stream().filter(Member::isComplete).count();
         return complete == 0
                 ? Measurement.NONE
-                : Measurement.of(complete, mean(each -> true), parts.buildOrThrow())
+                : Measurement.of(complete, mean(_ -> true), parts.buildOrThrow())
                         .without(unfinished);
     }
 

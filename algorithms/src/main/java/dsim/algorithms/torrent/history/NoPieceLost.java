@@ -52,7 +52,7 @@ public final class NoPieceLost implements Condition, StateSink {
     }
 
     private PieceSet piecesOf(Address node) {
-        return stored.computeIfAbsent(node, each -> new PieceSet(copies.length));
+        return stored.computeIfAbsent(node, _ -> new PieceSet(copies.length));
     }
 
     private void store(Address node, int piece) {

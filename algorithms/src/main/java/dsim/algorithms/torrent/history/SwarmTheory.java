@@ -123,8 +123,8 @@ public final class SwarmTheory {
             if (joining.size() != 1) {
                 return Optional.empty();
             }
-            Duration within = joining.get(0).peer().joinWithin();
-            Optional<Duration> stay = joining.get(0).peer().stay();
+            Duration within = joining.getFirst().peer().joinWithin();
+            Optional<Duration> stay = joining.getFirst().peer().stay();
             Party party = distribution.parties().stream()
                     .filter(each -> !each.hasFile())
                     .findFirst()

@@ -37,7 +37,7 @@ public final class TorrentClient {
                 .revision(2, "a download replaces dead peers from the tracker's list, and calls lost peers again")
                 .storage(config -> new MemoryStorage(config.torrent().torrent(), false))
                 .transport(config -> new TorrentTransport(config.torrent().tracker(), true))
-                .deadlines(any -> DEADLINES)
+                .deadlines(_ -> DEADLINES)
                 .narrator(TransferNarration::new)
                 .appearances(run -> TransferAppearances.ofSwarm(run.nodes()))
                 .live(

@@ -42,8 +42,9 @@ record Trackers(ImmutableList<TrackerTier> tiers, Optional<String> note) {
                 ? Optional.empty()
                 : Optional.of("Not supported, and left out: " + String.join(", ", unsupported));
         if (given.isPresent()) {
-            String target =
-                    tiers.isEmpty() ? "/announce" : tiers.get(0).urls().get(0).target();
+            String target = tiers.isEmpty()
+                    ? "/announce"
+                    : tiers.getFirst().urls().getFirst().target();
             return new Trackers(ImmutableList.of(new TrackerTier(ImmutableList.of(url(given.get(), target)))), note);
         } else if (tiers.isEmpty()) {
             throw new IllegalArgumentException(
@@ -67,6 +68,6 @@ record Trackers(ImmutableList<TrackerTier> tiers, Optional<String> note) {
     }
 
     TrackerUrl first() {
-        return tiers.get(0).urls().get(0);
+        return tiers.getFirst().urls().getFirst();
     }
 }

@@ -162,7 +162,7 @@ final class TransferReport implements LiveObserver {
         while (!samples.isEmpty() && samples.getFirst().atNanos < lastAt - WINDOW_NANOS) {
             samples.removeFirst();
         }
-        double seconds = Numbers.inSeconds(Math.max(1, Math.min(WINDOW_NANOS, lastAt - joinedAt)));
+        double seconds = Numbers.inSeconds(Math.clamp(lastAt - joinedAt, 1, WINDOW_NANOS));
         double rate = samples.stream().mapToLong(Sample::bytes).sum() / seconds;
         if (isComplete()) {
             return Optional.of(new WorkDone(

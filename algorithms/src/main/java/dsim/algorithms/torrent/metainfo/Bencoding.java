@@ -133,7 +133,7 @@ public final class Bencoding {
             if (!isStrict || Long.toString(number).contentEquals(digits)) {
                 return number;
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // refused below
         }
         throw new MalformedMessageException("byte " + from + " does not begin a canonical number of at most 64 bits");

@@ -20,7 +20,7 @@ final class BlockSources {
     private final Map<String, Integer> suspicions = new HashMap<>();
 
     void add(int piece, String host) {
-        senders.computeIfAbsent(piece, each -> new LinkedHashSet<>()).add(host);
+        senders.computeIfAbsent(piece, _ -> new LinkedHashSet<>()).add(host);
     }
 
     /**

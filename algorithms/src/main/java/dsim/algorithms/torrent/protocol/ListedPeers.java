@@ -38,12 +38,12 @@ final class ListedPeers {
     void onCalled(Address peer, Duration now) {
         calls.computeIfPresent(
                 peer,
-                (same, call) ->
+                (_, call) ->
                         new Call(now.plus(call.pause), Comparators.min(call.pause.multipliedBy(2), LONGEST_PAUSE)));
     }
 
     void onData(Address peer, Duration now) {
-        calls.computeIfPresent(peer, (same, call) -> new Call(now, FIRST_PAUSE));
+        calls.computeIfPresent(peer, (_, _) -> new Call(now, FIRST_PAUSE));
     }
 
     /** The peers that may be called now: first the untried peers, and then the peers that have waited longest. */

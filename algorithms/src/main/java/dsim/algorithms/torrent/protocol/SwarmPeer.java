@@ -226,7 +226,7 @@ public final class SwarmPeer implements Actor<TorrentMessage, SwarmPeer.Timer> {
         PieceSet pieces;
         try {
             pieces = PieceSet.ofBits(torrent.pieces(), bitfield.bits());
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             connections.disconnect(from.peer);
             return;
         }

@@ -113,7 +113,7 @@ final class TieredAnnouncer implements Announcer {
         untried.clear();
         for (List<TrackerUrl> tier : tiers) {
             if (tier.remove(attempt.listed())) {
-                tier.add(0, attempt.listed());
+                tier.addFirst(attempt.listed());
             }
         }
     }

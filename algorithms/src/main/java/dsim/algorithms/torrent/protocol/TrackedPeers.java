@@ -55,7 +55,7 @@ final class TrackedPeers {
         Integer position = positions.remove(peer);
         if (position != null) {
             seeds -= entries.get(position).isSeed ? 1 : 0;
-            Entry last = entries.remove(entries.size() - 1);
+            Entry last = entries.removeLast();
             if (position < entries.size()) {
                 entries.set(position, last);
                 positions.put(last.peer, position);

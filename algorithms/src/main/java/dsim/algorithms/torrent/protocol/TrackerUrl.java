@@ -41,7 +41,7 @@ public record TrackerUrl(Address address, String target) {
                         Address.parse(host.withDefaultPort(HTTP_PORT).toString()),
                         url.getRawQuery() == null ? path : path + "?" + url.getRawQuery());
             }
-        } catch (URISyntaxException | IllegalArgumentException e) {
+        } catch (URISyntaxException | IllegalArgumentException _) {
             // refused below
         }
         throw new IllegalArgumentException("expected a tracker http://HOST:PORT/announce, found '" + text + "'");
@@ -51,7 +51,7 @@ public record TrackerUrl(Address address, String target) {
     public static Optional<TrackerUrl> tryParse(String text) {
         try {
             return Optional.of(parse(text));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
@@ -65,8 +65,9 @@ public record TrackerUrl(Address address, String target) {
                 .filter(pair -> !ANNOUNCED.matcher(pair).lookingAt())
                 .collect(Collectors.joining("&"));
         try {
-            return tryParse(new URI(toString()).resolve(new URI(parts.get(0))) + (query.isEmpty() ? "" : "?" + query));
-        } catch (URISyntaxException e) {
+            return tryParse(
+                    new URI(toString()).resolve(new URI(parts.getFirst())) + (query.isEmpty() ? "" : "?" + query));
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
     }

@@ -18,8 +18,8 @@ import java.util.function.Function;
 public final class DistributionNarration implements Function<TraceEvent, Optional<String>> {
 
     private static final Sentences SENTENCES = new Sentences()
-            .on(Completed.class, (node, completed) -> node + " has the whole file")
-            .on(Left.class, (node, left) -> node + " leaves");
+            .on(Completed.class, (node, _) -> node + " has the whole file")
+            .on(Left.class, (node, _) -> node + " leaves");
 
     private record Flow(Address source, Address receiver) {}
 

@@ -56,7 +56,7 @@ public final class RaceChart implements ReportObserver, StateSink {
     @Override
     public void on(TraceEvent event) {
         if (event.subject() instanceof Joined joined && joined.missing() > 0 && !downloads.containsKey(event.node())) {
-            Group group = groups.computeIfAbsent(event.node().host().replaceFirst("\\d+$", ""), name -> new Group());
+            Group group = groups.computeIfAbsent(event.node().host().replaceFirst("\\d+$", ""), _ -> new Group());
             if (group.seconds.isEmpty()) {
                 group.seconds.add(Numbers.inSeconds(event.timeNanos()));
             }

@@ -105,7 +105,7 @@ public final class ThroughputTable implements ReportObserver, MessageSink {
                 new TreeMap<>(Comparator.comparingDouble(Path::loss).thenComparingDouble(Path::roundTripSeconds));
         for (Address client : run.nodes()) {
             Path.of(run.link().apply(server, client), run.link().apply(client, server))
-                    .ifPresent(path -> clients.computeIfAbsent(path, any -> new ArrayList<>())
+                    .ifPresent(path -> clients.computeIfAbsent(path, _ -> new ArrayList<>())
                             .add(client));
         }
         double bits = Distribution.ofServer(run.groups()).bits();

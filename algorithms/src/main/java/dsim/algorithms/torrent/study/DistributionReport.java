@@ -154,7 +154,7 @@ record DistributionReport(LeastTimes least, ImmutableList<Run> runs) {
     }
 
     private Chart chart(Scale scale) {
-        double fewest = least.sizes().get(0);
+        double fewest = least.sizes().getFirst();
         double most = least.largestSize();
         double[] x = IntStream.rangeClosed(0, CURVE_POINTS)
                 .mapToDouble(i -> fewest * StrictMath.pow(most / fewest, (double) i / CURVE_POINTS))
@@ -167,7 +167,7 @@ record DistributionReport(LeastTimes least, ImmutableList<Run> runs) {
                 .caption("If only the server uploads, the time grows in proportion to N. If the nodes also upload to"
                         + " each other, it levels off. Lines without marks are the least possible times, marks are measured"
                         + " means, with 95 % intervals where the runs give one.");
-        Exercise first = least.exercises().get(0);
+        Exercise first = least.exercises().getFirst();
         chart.with(
                 Series.line("server only, least possible", x, curve(x, n -> first.serverBound(n) / scale.unit(first))));
         for (Exercise each : least.exercises()) {

@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> sizes) {
 
     int largestSize() {
-        return sizes.get(sizes.size() - 1);
+        return sizes.getLast();
     }
 
     /** Enough decimals for three digits of the shortest time in seconds. */
     int decimals() {
         return (int)
-                Math.max(0, 2 - Math.floor(StrictMath.log10(exercises.get(0).peerBound(1))));
+                Math.max(0, 2 - Math.floor(StrictMath.log10(exercises.getFirst().peerBound(1))));
     }
 
     String seconds(double time) {
@@ -45,7 +45,7 @@ record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> size
         Table.Columns<Integer> table = Table.of(
                         "", "Seconds with a server alone, and with peers that upload at u", sizes)
                 .numbers("", "N", nodes -> nodes)
-                .numbers("", "server", nodes -> Value.of(exercises.get(0).serverBound(nodes), decimals()));
+                .numbers("", "server", nodes -> Value.of(exercises.getFirst().serverBound(nodes), decimals()));
         for (Exercise exercise : exercises) {
             table.numbers("", exercise.peerRate(), nodes -> Value.of(exercise.peerBound(nodes), decimals()));
         }
@@ -68,7 +68,7 @@ record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> size
 
     Facts formulas() {
         int nodes = largestSize();
-        Exercise first = exercises.get(0);
+        Exercise first = exercises.getFirst();
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("", "given", first.givenNumbers() + (exercises.size() == 1 ? ", " + first.peerRate() : "")));
         facts.add(new Fact("", "server", first.serverFormula(nodes)));
@@ -79,7 +79,7 @@ record LeastTimes(ImmutableList<Exercise> exercises, ImmutableList<Integer> size
     String conclusion() {
         int nodes = largestSize();
         return "For " + Numbers.counted(nodes, "node") + ", a server alone needs at least "
-                + seconds(exercises.get(0).serverBound(nodes)) + ", and peers need at least "
+                + seconds(exercises.getFirst().serverBound(nodes)) + ", and peers need at least "
                 + exercises.stream()
                         .map(each -> qualified(seconds(each.peerBound(nodes)), each))
                         .collect(Collectors.joining(", "))

@@ -29,7 +29,7 @@ class ClearCycleSearchTest {
             double[] values =
                     random.doubles(CURRENCIES, -3, 3).map(StrictMath::exp).toArray();
             List<Integer> changes = new ArrayList<>();
-            Rates rates = new Rates(QuoteBoardTest.RULES, Fee.NONE, CURRENCIES, step -> {}, changes::add);
+            Rates rates = new Rates(QuoteBoardTest.RULES, Fee.NONE, CURRENCIES, _ -> {}, changes::add);
             ClearCycleSearch search = new ClearCycleSearch(rates);
             for (int micros = 0; micros < 300; micros++) {
                 Quote quote = drawn(random, values, micros, 2 + seed % 5);

@@ -117,7 +117,8 @@ class ExchangeBookTest {
     private double best(List<Currency> path, int shortest, int longest) {
         double best = path.size() < shortest ? 0 : factor(path);
         for (Currency next : CURRENCIES) {
-            if (path.isEmpty() || (path.size() < longest && !path.contains(next) && next.compareTo(path.get(0)) > 0)) {
+            if (path.isEmpty()
+                    || (path.size() < longest && !path.contains(next) && next.compareTo(path.getFirst()) > 0)) {
                 path.add(next);
                 best = Math.max(best, best(path, shortest, longest));
                 path.remove(next);

@@ -72,7 +72,7 @@ class BlockFileTest {
         MalformedMessageException refusal = assertThrows(MalformedMessageException.class, () -> file.block(2));
 
         assertTrue(String.valueOf(refusal.getMessage()).contains("at byte " + (REST.length + 8)), refusal::getMessage);
-        assertEquals(BLOCKS.get(0), file.block(3));
+        assertEquals(BLOCKS.getFirst(), file.block(3));
     }
 
     @Test

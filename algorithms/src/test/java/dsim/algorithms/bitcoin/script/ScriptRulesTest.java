@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
 import dsim.actor.ByteString;
 import dsim.algorithms.bitcoin.RealBlocks;
 import dsim.algorithms.bitcoin.chain.Hash256;
@@ -121,7 +120,7 @@ class ScriptRulesTest {
     })
     void leaveTheStackOfTheDefinition(String operations, String stack) {
         String comparison =
-                String.join(" EQUALVERIFY ", Lists.reverse(WORDS.splitToList(stack))) + " EQUALVERIFY DEPTH NOT";
+                String.join(" EQUALVERIFY ", WORDS.splitToList(stack).reversed()) + " EQUALVERIFY DEPTH NOT";
 
         assertEquals("OK", new Case("OK", operations, comparison, "", "").resultUnder(RULES));
     }

@@ -23,7 +23,7 @@ class UncheckedRulesTest {
     void nameRelativeLocksWhereABlockHasThem(int version, long sequence, int height, boolean isNamed)
             throws MalformedMessageException {
         Block real = RealBlocks.regtest(151);
-        TxIn input = real.transactions().get(1).inputs().get(0);
+        TxIn input = real.transactions().get(1).inputs().getFirst();
         Transaction locked = new Transaction(
                 version,
                 ImmutableList.of(new TxIn(input.spends(), input.script(), sequence, input.witness())),
@@ -36,7 +36,7 @@ class UncheckedRulesTest {
                 OptionalInt.of(height),
                 Optional.empty(),
                 OptionalLong.empty(),
-                at -> Optional.empty());
+                _ -> Optional.empty());
 
         assertEquals(isNamed ? List.of("relative lock times (BIP 68)") : List.of(), UncheckedRules.of(block, context));
     }

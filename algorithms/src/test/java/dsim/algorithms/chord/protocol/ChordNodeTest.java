@@ -71,7 +71,7 @@ class ChordNodeTest {
     void triesAFailingLookupAsOftenAsConfigured(int tries) {
         Actor<ChordMessage, Timer> node = started(tries);
 
-        node.onMessage(context.self(), lookUp(NODES.get(0)));
+        node.onMessage(context.self(), lookUp(NODES.getFirst()));
         for (int i = 0; i < 100; i++) {
             nextTimeout().map(context::runOut).ifPresent(node::onTimer);
         }
@@ -92,7 +92,7 @@ class ChordNodeTest {
     }
 
     private static Envelope question(BigInteger member, long call) {
-        return new Envelope(member, new Peer(BigInteger.ONE, NODES.get(0)), call, new Body.GetNeighbours());
+        return new Envelope(member, new Peer(BigInteger.ONE, NODES.getFirst()), call, new Body.GetNeighbours());
     }
 
     @Test
@@ -111,7 +111,7 @@ class ChordNodeTest {
     void givesUpACallAtOnceIfItsConnectionIsRefused() {
         Actor<ChordMessage, Timer> node = started(ChordConfig.Beginning.EMPTY, 1);
 
-        node.onDisconnect(NODES.get(0), DisconnectReason.REFUSED);
+        node.onDisconnect(NODES.getFirst(), DisconnectReason.REFUSED);
 
         assertEquals(
                 Set.of(new Timer.Stabilise(0), new Timer.JoinAgain()),
@@ -149,7 +149,7 @@ class ChordNodeTest {
     @Test
     void restsAfterAFailureAndJoinsAgainWhenItReturns() {
         Actor<ChordMessage, Timer> node = started(1);
-        node.onMessage(context.self(), lookUp(NODES.get(0)));
+        node.onMessage(context.self(), lookUp(NODES.getFirst()));
         context.take();
 
         node.onTimer(new Timer.Fail());

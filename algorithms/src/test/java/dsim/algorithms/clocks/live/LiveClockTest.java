@@ -31,7 +31,7 @@ class LiveClockTest {
 
         assertEquals(
                 Map.of("totalCorrection", 40.02, "firstCorrection", 40.0, "correction", 0.02),
-                ((Facts) clock.sections().get(0))
+                ((Facts) clock.sections().getFirst())
                         .facts().stream()
                                 .collect(Collectors.toMap(
                                         Facts.Fact::key, fact -> ((Value.Quantity) fact.value()).value())));
@@ -48,7 +48,7 @@ class LiveClockTest {
 
         assertEquals(
                 List.of(8.0),
-                ((Facts) clock.sections().get(0))
+                ((Facts) clock.sections().getFirst())
                         .facts().stream()
                                 .filter(fact -> fact.key().equals("offset"))
                                 .map(fact -> ((Value.Quantity) fact.value()).value())

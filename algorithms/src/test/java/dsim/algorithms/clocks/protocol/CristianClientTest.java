@@ -97,8 +97,7 @@ class CristianClientTest {
         }
 
         assertEquals(0, correctionMillis());
-        assertInstanceOf(
-                NoEstimate.class, Iterables.getLast(context.take(Noted.class)).fact());
+        assertInstanceOf(NoEstimate.class, context.take(Noted.class).getLast().fact());
     }
 
     @Test

@@ -55,8 +55,8 @@ class SwingDetectorTest {
     /** If one of two reports is late, a master with the right sign takes back half of each correction. */
     @Test
     void isSureOfTheSignOnlyIfTheSwingDoesNotDieOut() {
-        String undamped = suspicions(withWrongSign(0)).get(0);
-        String damped = suspicions(List.of(32.0, -16.0, 8.0, -4.0, 2.0)).get(0);
+        String undamped = suspicions(withWrongSign(0)).getFirst();
+        String damped = suspicions(List.of(32.0, -16.0, 8.0, -4.0, 2.0)).getFirst();
 
         assertTrue(damped.startsWith(undamped + ", or "), damped);
     }

@@ -143,7 +143,7 @@ class NtpTest {
     }
 
     private long sentAttempt() {
-        return ((TimeRequest) context.take(Sent.class).get(0).message()).attempt();
+        return ((TimeRequest) context.take(Sent.class).getFirst().message()).attempt();
     }
 
     @Test
@@ -209,7 +209,7 @@ class NtpTest {
 
         client.onTimer(context.runOut(CristianClient.Timer.SYNCHRONIZE));
 
-        assertEquals(member(2), context.take(Sent.class).get(0).to());
+        assertEquals(member(2), context.take(Sent.class).getFirst().to());
     }
 
     private static Address member(int number) {
@@ -219,7 +219,7 @@ class NtpTest {
     @Test
     void passesOverSilentAndUnsynchronizedMembersOfAPool() {
         CristianClient client = startedClient(member(1), member(2), member(3), member(4));
-        assertEquals(member(1), context.take(Sent.class).get(0).to());
+        assertEquals(member(1), context.take(Sent.class).getFirst().to());
 
         Sent second = afterATimeout(client);
         client.onMessage(second.to(), new NoTime(((TimeRequest) second.message()).attempt(), NoTime.Reason.INIT));
@@ -247,11 +247,11 @@ class NtpTest {
 
     private Sent afterATimeout(CristianClient client) {
         client.onTimer(context.runOut(CristianClient.Timer.ANSWER_TIMEOUT));
-        return context.take(Sent.class).get(0);
+        return context.take(Sent.class).getFirst();
     }
 
     private Sent afterThePause(CristianClient client) {
         client.onTimer(context.runOut(CristianClient.Timer.ASK));
-        return context.take(Sent.class).get(0);
+        return context.take(Sent.class).getFirst();
     }
 }

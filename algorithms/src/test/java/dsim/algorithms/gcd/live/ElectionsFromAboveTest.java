@@ -44,7 +44,7 @@ class ElectionsFromAboveTest {
     private void startAmong(IdOrder order, ProcessId... others) {
         receive(new GroupMessage.Members(ImmutableMap.<ProcessId, Address>builder()
                 .put(SELF, NODE)
-                .putAll(Maps.toMap(List.of(others), id -> OTHER))
+                .putAll(Maps.toMap(List.of(others), _ -> OTHER))
                 .buildOrThrow()));
         observe(new ElectionObservation.Joined(SELF, order));
         observe(new ElectionObservation.ElectionStarted());
@@ -113,7 +113,7 @@ class ElectionsFromAboveTest {
     void areCountedPerRoundIfTheyNameNoSender(int perRound, boolean isMajority) {
         startAmong(IdOrder.LARGEST, HIGHER, HIGHEST);
         for (int round = 0; round < 3; round++) {
-            IntStream.range(0, perRound).forEach(i -> receiveElection(Optional.empty()));
+            IntStream.range(0, perRound).forEach(_ -> receiveElection(Optional.empty()));
             timeOut();
         }
 

@@ -50,7 +50,7 @@ class OrderConflictsTest {
         assertEquals(
                 List.of(option),
                 Stream.of("--order smallest", "--dialect")
-                        .filter(conflicts.warnings().get(0)::contains)
+                        .filter(conflicts.warnings().getFirst()::contains)
                         .toList());
     }
 

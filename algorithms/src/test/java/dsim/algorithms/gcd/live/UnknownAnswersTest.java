@@ -26,7 +26,7 @@ class UnknownAnswersTest {
 
         assertEquals(1, answers.warnings().size());
         assertTrue(
-                answers.warnings().get(0).matches(".* odd .*ALIVE.*"),
+                answers.warnings().getFirst().matches(".* odd .*ALIVE.*"),
                 answers.warnings().toString());
     }
 }

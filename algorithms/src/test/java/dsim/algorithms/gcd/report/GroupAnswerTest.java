@@ -69,14 +69,14 @@ class GroupAnswerTest {
     void callsAMemberTheOnlyOneUntilItHearsAnother() {
         on(Kind.OBSERVATION, "self", new Joined(HIGH, IdOrder.LARGEST));
         on(Kind.OBSERVATION, "self", new BecameLeader(HIGH));
-        assertTrue(new GroupAnswer(group).answer().sentences().get(0).contains("only member"));
+        assertTrue(new GroupAnswer(group).answer().sentences().getFirst().contains("only member"));
 
         on(
                 Kind.DELIVER,
                 "caller",
                 new GroupMessage.Coordinator(Optional.empty(), Optional.empty(), ImmutableMap.of(), Optional.empty()));
 
-        assertFalse(new GroupAnswer(group).answer().sentences().get(0).contains("only member"));
+        assertFalse(new GroupAnswer(group).answer().sentences().getFirst().contains("only member"));
     }
 
     private void followHighAfterAnnouncementOf(Optional<ProcessId> named) {

@@ -12,7 +12,7 @@ class GossipAnswerTest {
     @CsvSource({"1, 1 link, 1 copy", "1.001, 1 link, 1 copy", "1.5, 1.5 links, 1.5 copies"})
     void usesTheSingularIfAMeanIsShownAsOne(double mean, String links, String copies) {
         String answer = GossipAnswer.statistics(Measurement.of(1, mean), Measurement.of(1, mean - 1), Measurement.NONE)
-                .get(0);
+                .getFirst();
 
         assertTrue(answer.contains(links + " ") && answer.contains(copies), answer);
     }

@@ -95,7 +95,7 @@ class AlphaAnswerTest {
 
         String answer = answer(preferential(FOUR_PEERS, Preference.of(choices, /* isLinear= */ true)));
 
-        assertEquals(3, decimalsIn(answer).get(0), 0.2);
+        assertEquals(3, decimalsIn(answer).getFirst(), 0.2);
     }
 
     /**
@@ -125,7 +125,7 @@ class AlphaAnswerTest {
 
         List<String> sentences = AlphaAnswer.of(report, true).sentences();
 
-        assertEquals(List.of(alpha), decimalsIn(sentences.get(sentences.size() - 1)));
+        assertEquals(List.of(alpha), decimalsIn(sentences.getLast()));
     }
 
     @Test
@@ -135,8 +135,8 @@ class AlphaAnswerTest {
 
         List<Double> quoted = decimalsIn(answer(new AlphaReport(ImmutableList.of(fit))));
 
-        assertEquals(1.5, quoted.get(0));
-        assertEquals(3 + 1.5 / 2, quoted.get(quoted.size() - 1));
+        assertEquals(1.5, quoted.getFirst());
+        assertEquals(3 + 1.5 / 2, quoted.getLast());
     }
 
     /** The claim is about 20 or more peers with two links each. The usual fit gives 1 + n / (n/2 ln(4/2)) = 3.89. */

@@ -39,6 +39,6 @@ class AlphaTableTest {
 
     private static Value pValueIn(Table table) {
         int column = table.columns().stream().map(Column::heading).toList().indexOf("p");
-        return table.rows().get(0).get(column);
+        return table.rows().getFirst().get(column);
     }
 }

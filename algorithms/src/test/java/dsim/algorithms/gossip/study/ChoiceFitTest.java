@@ -79,7 +79,7 @@ class ChoiceFitTest {
 
         ChoiceWeights weights = new ChoiceWeights(choices.pooled());
 
-        assertEquals(3.0 / (6 - choices.degrees().get(0).links), weights.tMax(), 1e-12);
+        assertEquals(3.0 / (6 - choices.degrees().getFirst().links), weights.tMax(), 1e-12);
         assertEquals(-3.0 / (most - 6), weights.tMin(), 1e-12);
     }
 
@@ -157,9 +157,9 @@ class ChoiceFitTest {
 
         int previous = 0;
         for (List<Degree> group : fit.groups()) {
-            assertTrue(group.get(0).links > previous, "after degree " + previous);
+            assertTrue(group.getFirst().links > previous, "after degree " + previous);
             assertTrue(ChoiceFit.sum(group, fit::expected) >= enough / 2, "after degree " + previous);
-            previous = group.get(group.size() - 1).links;
+            previous = group.getLast().links;
         }
         assertTrue(fit.groups().size() > 5);
     }

@@ -130,7 +130,7 @@ class ConclusionTest {
         List<String> answer = AlphaAnswer.ofOwnOverlay(
                 quoted(voters, voters.charAt(0), OptionalDouble.empty(), Optional.of(preference)));
 
-        assertTrue(answer.get(0).contains(verdict), answer.get(0));
+        assertTrue(answer.getFirst().contains(verdict), answer.getFirst());
         assertEquals(showsFit, String.join(" ", answer).contains("α = 3"), answer.toString());
     }
 

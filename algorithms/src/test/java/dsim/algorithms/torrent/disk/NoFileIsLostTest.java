@@ -103,7 +103,7 @@ class NoFileIsLostTest {
         download(blocks.size());
 
         assertEquals(1, copies.size());
-        assertEquals(mine, Files.readString(copies.get(0).path()));
+        assertEquals(mine, Files.readString(copies.getFirst().path()));
     }
 
     private Path file(int index) {

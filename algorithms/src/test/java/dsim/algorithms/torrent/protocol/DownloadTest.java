@@ -93,12 +93,12 @@ class DownloadTest {
     @CsvSource({"IN_ORDER, 128, 0", "RANDOM, 64, 13"})
     void ignoresRarityUnlessItTakesTheRarest(Selection selection, int rises, int tolerance) {
         Download download = download(selection, true, piece -> piece == 0);
-        PeerConnection seed = connect(download, piece -> true);
+        PeerConnection seed = connect(download, _ -> true);
         connect(download, piece -> piece != 64);
 
         List<Integer> order = fetchAll(download, seed);
 
-        assertNotEquals(64, order.get(0));
+        assertNotEquals(64, order.getFirst());
         assertEquals(
                 rises,
                 (double) IntStream.range(1, order.size())
@@ -110,7 +110,7 @@ class DownloadTest {
     @Test
     void takesRarerPiecesFirstAndForgetsPeersThatHaveLeft() {
         Download download = download(Selection.RAREST, true, piece -> piece == 0);
-        PeerConnection seed = connect(download, piece -> true);
+        PeerConnection seed = connect(download, _ -> true);
         connect(download, piece -> piece != 64 && piece != 129);
         connect(download, piece -> piece != 64 && piece != 129 && piece != 63);
         connect(download, piece -> piece == 129 || (piece > 0 && piece < 63) || (piece > 64 && piece < 129));
@@ -125,7 +125,7 @@ class DownloadTest {
     @EnumSource
     void requestsACorruptPieceAgain(Selection selection) {
         Download download = download(selection, false, piece -> piece != 129);
-        PeerConnection seed = connect(download, piece -> true);
+        PeerConnection seed = connect(download, _ -> true);
 
         store(download, download.next(seed).orElseThrow(), false);
 
@@ -138,9 +138,9 @@ class DownloadTest {
     void requestsABegunPieceTwiceOnlyInTheEndGame() {
         for (boolean hasEndGame : List.of(true, false)) {
             Download download = download(Selection.RAREST, hasEndGame, piece -> piece != 70);
-            Optional<Request> first = download.next(connect(download, piece -> true));
+            Optional<Request> first = download.next(connect(download, _ -> true));
 
-            Optional<Request> second = download.next(connect(download, piece -> true));
+            Optional<Request> second = download.next(connect(download, _ -> true));
 
             assertEquals(70, first.orElseThrow().piece());
             assertEquals(hasEndGame ? first : Optional.empty(), second);

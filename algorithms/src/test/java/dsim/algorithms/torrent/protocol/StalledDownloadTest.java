@@ -79,7 +79,7 @@ class StalledDownloadTest {
     @Test
     void callsALostPeerAgainWithGrowingPauses() {
         startWith(peers(0, 1));
-        offerTheFile(peers(0, 1).get(0));
+        offerTheFile(peers(0, 1).getFirst());
         List<Integer> calledAt = new ArrayList<>();
 
         for (int seconds = 0; seconds < 300; seconds += 10) {

@@ -60,8 +60,8 @@ class TieredAnnouncerTest {
     @Test
     void prefersTheTrackerOfATierThatHasAnswered() {
         Announcer announcer = started("http://a/ http://b/");
-        announcer.onDisconnect(context.take(Sent.class).get(0).to());
-        Address second = context.take(Sent.class).get(0).to();
+        announcer.onDisconnect(context.take(Sent.class).getFirst().to());
+        Address second = context.take(Sent.class).getFirst().to();
         announcer.onAnswer(second, PEERS);
 
         announcer.announce(ANNOUNCE);

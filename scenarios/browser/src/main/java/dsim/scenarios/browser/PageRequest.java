@@ -130,9 +130,7 @@ final class PageRequest {
     }
 
     private Request with(Request unchanged, List<Given> given) {
-        return new ScenarioOptions(workspace, unchanged)
-                .grid(given, any -> false)
-                .single(workspace);
+        return new ScenarioOptions(workspace, unchanged).grid(given, _ -> false).single(workspace);
     }
 
     Request request() {
@@ -205,7 +203,7 @@ final class PageRequest {
             }
             return asTyped.edits().stream()
                     .noneMatch(edit -> edit.isWithin("workload") || CoordinatorCrash.removesLabsCrash(edit));
-        } catch (UsageException e) {
+        } catch (UsageException _) {
             return false;
         }
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -37,7 +36,7 @@ class StepsIT extends WithVisitor {
                         .filter(step -> !step.matches("(p5 gives way|p8 wins).*"))
                         .toList());
         visitor.click("Next ›");
-        assertEquals(Lists.reverse(steps), captions(Keys.LEFT, 20));
+        assertEquals(steps.reversed(), captions(Keys.LEFT, 20));
         visitor.click("Back");
         visitor.sees("drawn().nanos === 0");
     }

@@ -96,7 +96,7 @@ final class Visitor implements AutoCloseable {
         Path page = directory.resolve(command.replaceAll("\\W+", "-") + ".html");
         if (!Files.exists(page)) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
-            words.add(0, Path.of("target/dsim").toAbsolutePath().toString());
+            words.addFirst(Path.of("target/dsim").toAbsolutePath().toString());
             words.addAll(List.of("--html", page.toString()));
             Path output = directory.resolve("output.txt");
             new ProcessBuilder(words)

@@ -78,7 +78,7 @@ public final class SparkConnection {
      */
     public Cluster open() {
         ImmutableList<Path> own = jars();
-        ImmutableList<Path> spark = spark(own.get(0).resolveSibling("spark/jars"));
+        ImmutableList<Path> spark = spark(own.getFirst().resolveSibling("spark/jars"));
         Map<String, String> settings = settings();
         if (!masters.isEmpty()) {
             Endpoint.ownHostTowards(reach()).ifPresent(host -> settings.putIfAbsent("spark.driver.host", host));
@@ -99,7 +99,7 @@ public final class SparkConnection {
 
     private static UsageException cannotStart(ImmutableList<Path> spark, String reason) {
         return new UsageException("Spark cannot start: " + reason + ". Check --on and the settings; " + HOME
-                + " selects another Spark than that in " + spark.get(0).getParent());
+                + " selects another Spark than that in " + spark.getFirst().getParent());
     }
 
     /** The jars that the executors need: first dsim's jar, then the jars of {@code --algorithms}. */
@@ -127,7 +127,7 @@ public final class SparkConnection {
             if (jars.stream().anyMatch(jar -> jar.getFileName().toString().startsWith("spark-core"))) {
                 return jars;
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // reported like a directory without Spark
         }
         throw new UsageException(

@@ -86,7 +86,7 @@ public final class Endpoint {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.connect(new InetSocketAddress(ip.host(), ip.port()));
                 return Optional.of(InetAddresses.toAddrString(socket.getLocalAddress()));
-            } catch (IOException | UncheckedIOException e) {
+            } catch (IOException | UncheckedIOException _) {
                 // the next address may have a route
             }
         }
@@ -103,7 +103,7 @@ public final class Endpoint {
             return Stream.of(InetAddress.getAllByName(peer.host()))
                     .map(host -> Address.of(InetAddresses.toAddrString(host), peer.port()))
                     .collect(ImmutableList.toImmutableList());
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return ImmutableList.of();
         }
     }

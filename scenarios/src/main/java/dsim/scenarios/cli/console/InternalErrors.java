@@ -1,7 +1,6 @@
 package dsim.scenarios.cli.console;
 
 import com.google.common.base.Throwables;
-import com.google.common.collect.Lists;
 import dsim.scenarios.registry.UsersCode;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +17,8 @@ public final class InternalErrors {
     /** Reports the failure, and what to do about it. Returns the exit code. */
     public static int report(Console console, Throwable thrown) {
         console.out().flush();
-        List<Throwable> causes = Lists.reverse(Throwables.getCausalChain(thrown));
-        if (causes.get(0) instanceof OutOfMemoryError) {
+        List<Throwable> causes = Throwables.getCausalChain(thrown).reversed();
+        if (causes.getFirst() instanceof OutOfMemoryError) {
             console.report(
                     "out of memory: Java's limit is " + (Runtime.getRuntime().maxMemory() >> 20)
                             + " MiB. Raise it, as with DSIM_JAVA_OPTS=-Xmx8g, or choose a smaller run");

@@ -52,7 +52,7 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
             if (printed.await(GRACE_SECONDS, TimeUnit.SECONDS)) {
                 Runtime.getRuntime().halt(ExitCode.INTERRUPTED); // the same exit code for SIGTERM
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -105,7 +105,7 @@ public final class Interruption implements StepListener, TrailRecorder.Follower,
         printed.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             // the JVM is already shutting down
         }
     }

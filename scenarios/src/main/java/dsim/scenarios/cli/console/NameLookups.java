@@ -55,7 +55,7 @@ public final class NameLookups {
         CompletableFuture<Void> allDone =
                 CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new));
         CompletableFuture.anyOf(allDone, firstAddress).join();
-        allDone.thenApply(done -> true)
+        allDone.thenApply(_ -> true)
                 .completeOnTimeout(false, GRACE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         return answeredFirst(lookups);

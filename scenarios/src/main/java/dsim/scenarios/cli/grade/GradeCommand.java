@@ -116,7 +116,7 @@ public final class GradeCommand implements Callable<Integer> {
     private static void requireLanguages(Scenario scenario) {
         try {
             Programs.open(scenario).close();
-        } catch (NotStartedException e) {
+        } catch (NotStartedException _) {
             // it is in the row of this student
         }
     }
@@ -141,7 +141,7 @@ public final class GradeCommand implements Callable<Integer> {
                 reference);
         List<Submission> students = reader.students(folders);
         Optional<Submission> solution = reference.map(reader::reference);
-        Scenario scenario = students.get(0).draft().compile().orElseThrow();
+        Scenario scenario = students.getFirst().draft().compile().orElseThrow();
         requireLanguages(scenario);
         ImmutableSet<Variation> wanted = search.varies() ? ImmutableSet.copyOf(Variation.values()) : ImmutableSet.of();
         JournalPlace place = JournalPlace.open(console, "grade-" + scenario.name(), fresh);

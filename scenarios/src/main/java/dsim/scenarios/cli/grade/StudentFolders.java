@@ -72,7 +72,7 @@ final class StudentFolders {
     List<Submission> students(List<Path> given) {
         List<Path> folders =
                 given.stream().map(StudentFolders::normalized).distinct().toList();
-        List<Path> all = folders.size() == 1 ? studentsIn(folders.get(0)) : folders;
+        List<Path> all = folders.size() == 1 ? studentsIn(folders.getFirst()) : folders;
         boolean haveOwnNames = all.stream().map(this::nameOf).distinct().count() == all.size();
         List<Submission> students = all.stream()
                 .map(folder -> read(haveOwnNames ? nameOf(folder) : folder.toString(), folder))
@@ -89,7 +89,7 @@ final class StudentFolders {
         Submission usual = students.stream()
                 .filter(each -> list.of(each.student()).isEmpty())
                 .findFirst()
-                .orElse(students.get(0));
+                .orElse(students.getFirst());
         return Stream.concat(
                         students.stream(), unknown.stream().map(name -> usual.withoutFolder(name, list.cellsOf(name))))
                 .toList();

@@ -78,7 +78,7 @@ record StudentPages(Console console, Path ofClass, GradeReport report, Grading g
                     sections.addAll(sections(smallest, view.of(smallest.draft()), scenario));
                     draft = Optional.of(smallest.draft());
                 }
-            } catch (ScenarioShrinker.NotRepeatedException | ProgramException e) {
+            } catch (ScenarioShrinker.NotRepeatedException | ProgramException _) {
                 // the page has the scenario as far as it is known
             }
         }
@@ -90,7 +90,7 @@ record StudentPages(Console console, Path ofClass, GradeReport report, Grading g
                 sections.add(new Paragraphs("", "", ImmutableList.of(OMISSION)));
             }
         });
-        List<Command> next = draft.map(any -> console.call().with("run", scenario.toString(), "--narrate")).stream()
+        List<Command> next = draft.map(_ -> console.call().with("run", scenario.toString(), "--narrate")).stream()
                 .toList();
         files.put(
                 ofClass.resolveSibling(name + ".html"),
@@ -102,12 +102,12 @@ record StudentPages(Console console, Path ofClass, GradeReport report, Grading g
         long begun = console.clock().read();
         BooleanSupplier isOver =
                 () -> interruption.isWanted() || console.clock().read() - begun > SHRINKING_MAX.toNanos();
-        return ScenarioShrinker.shrink(first, interruption, isOver, size -> {});
+        return ScenarioShrinker.shrink(first, interruption, isOver, _ -> {});
     }
 
     private static List<Section> sections(ScenarioShrinker.Failing failing, ScenarioDraft shown, Path scenario) {
         List<Section> sections =
-                new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty(), any -> true));
+                new ArrayList<>(FailureReport.sections(failing, scenario.toString(), Optional.empty(), _ -> true));
         // The assumptions are those of dsim's actors, not of the student's programs.
         sections.removeIf(
                 section -> List.of("test", "assumptions").contains(section.key()) || section instanceof Answer);
@@ -115,7 +115,7 @@ record StudentPages(Console console, Path ofClass, GradeReport report, Grading g
                         && whole.key().equals("smallest")
                 ? new Listing(whole.key(), whole.title(), shown.text().lines().collect(ImmutableList.toImmutableList()))
                 : section);
-        sections.add(0, new Paragraphs("", "", ImmutableList.of(FailureReport.sentence(failing.failure()))));
+        sections.addFirst(new Paragraphs("", "", ImmutableList.of(FailureReport.sentence(failing.failure()))));
         DrawnRun.of(failing.result().scenario()).report().document().sections().stream()
                 .filter(SpaceTime.class::isInstance)
                 .forEach(sections::add);

@@ -148,7 +148,7 @@ public final class HelpIndex {
         for (Word word : words) {
             if (word.sort() == sort) {
                 Word everybodys = new Word(word.sort(), word.name(), ImmutableList.of(), word.doc(), word.example());
-                merged.computeIfAbsent(everybodys, key -> new ArrayList<>()).addAll(word.algorithms());
+                merged.computeIfAbsent(everybodys, _ -> new ArrayList<>()).addAll(word.algorithms());
             }
         }
         ImmutableList.Builder<Word> all = ImmutableList.builder();

@@ -222,7 +222,7 @@ public final class ListCommand implements Callable<Integer> {
                 .rows(
                         "next",
                         List.of(console.call()
-                                .with("explain", words.get(0).name())
+                                .with("explain", words.getFirst().name())
                                 .toString()))
                 .paragraph("more", "--details");
         console.out().print(text);

@@ -31,7 +31,7 @@ record Alternatives(
         Function<ByteString, Set<String>> readers,
         boolean isAnswerFixed) {
 
-    static final Alternatives NONE = new Alternatives(Optional.empty(), false, bytes -> Set.of(), false);
+    static final Alternatives NONE = new Alternatives(Optional.empty(), false, _ -> Set.of(), false);
 
     private static final Address ANY_NODE = Address.of("127.0.0.1", 1);
 
@@ -61,7 +61,7 @@ record Alternatives(
             return first.isPresent()
                     && !(first.get().message() instanceof MaybeForeign message
                             && message.foreignBytes().isPresent());
-        } catch (MalformedMessageException | RuntimeException e) {
+        } catch (MalformedMessageException | RuntimeException _) {
             return false; // the live host treats both as malformed bytes too
         }
     }

@@ -26,7 +26,7 @@ final class FirstRequests implements TraceSink {
     public void on(TraceEvent event) {
         if (event.kind() == TraceEvent.Kind.SEND && event.subject() instanceof QuotedRequest request) {
             textsByPeer.computeIfAbsent(
-                    event.peer().host(), peer -> asSent(request).sentText());
+                    event.peer().host(), _ -> asSent(request).sentText());
         }
     }
 

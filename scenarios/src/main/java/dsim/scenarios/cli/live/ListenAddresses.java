@@ -133,7 +133,7 @@ record ListenAddresses<C extends Record>(
             missing.add("give --listen the IP address of one interface");
         }
         if (scenario.groups().size() > 1 && !missing.isEmpty()) {
-            console.report("only " + main.addresses().get(0).host() + " listens at " + first.host()
+            console.report("only " + main.addresses().getFirst().host() + " listens at " + first.host()
                     + ": for other machines to reach all nodes, " + String.join(", and ", missing));
         }
         LivePlan listening = plan;
@@ -142,6 +142,6 @@ record ListenAddresses<C extends Record>(
                 listening = listening.listening(node.host(), Address.of(first.host(), 0));
             }
         }
-        return listening.listening(main.addresses().get(0).host(), first);
+        return listening.listening(main.addresses().getFirst().host(), first);
     }
 }

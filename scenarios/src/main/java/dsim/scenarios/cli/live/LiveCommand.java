@@ -67,11 +67,11 @@ public final class LiveCommand {
      */
     private static Subcommands of(
             Console console, LiveModeDefinition.Command command, ImmutableList<String> words, Subcommands commands) {
-        String word = words.isEmpty() ? "" : words.get(0);
+        String word = words.isEmpty() ? "" : words.getFirst();
         AlgorithmRegistry registry = console.algorithms();
         registry.names().stream()
                 .sorted(Comparator.comparing(name -> !name.contains(word)))
-                .takeWhile(name -> !commands.areEnoughFor(words))
+                .takeWhile(_ -> !commands.areEnoughFor(words))
                 .map(name -> registry.algorithm(name).orElseThrow())
                 .forEach(algorithm -> addModes(commands, command, console, algorithm));
         return commands;
@@ -84,7 +84,7 @@ public final class LiveCommand {
             AlgorithmDefinition<C, M, T> algorithm) {
         for (LiveModeDefinition<C, M, ?> mode : algorithm.liveModes()) {
             if (mode.command() == command) {
-                commands.with(mode.word(), words -> AlgorithmCommand.of(console, algorithm, mode));
+                commands.with(mode.word(), _ -> AlgorithmCommand.of(console, algorithm, mode));
             }
         }
     }

@@ -77,7 +77,7 @@ public final class LiveOptions {
                     console.report("replacing '" + file + "', the recording of an attempt that reached nobody");
                 }
                 return Recorder.in(path, limit, build.fingerprint());
-            } catch (FileAlreadyExistsException e) {
+            } catch (FileAlreadyExistsException _) {
                 throw new UsageException("the file '" + file + "' already exists: choose another name, or remove it");
             } catch (IOException e) {
                 throw new UsageException("'" + file + "' cannot be written: " + IoErrors.of(e));

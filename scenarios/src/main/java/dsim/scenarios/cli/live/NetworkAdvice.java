@@ -39,7 +39,7 @@ final class NetworkAdvice implements TraceSink {
         if (event.kind() == TraceEvent.Kind.SEND && isOtherProgram(peer) && sent.size() < RECEIVERS_MAX) {
             sent.merge(peer, 1L, Long::sum);
         } else if (event.kind() == TraceEvent.Kind.DROP) {
-            sent.computeIfPresent(peer, (same, count) -> count - 1);
+            sent.computeIfPresent(peer, (_, count) -> count - 1);
             if (event.reason().equals(DropReason.CUT.toString())) {
                 onUnsentDatagrams = Optional.of(DisconnectCause.Kind.NO_ROUTE.advice());
             } else if (event.reason().equals(DropReason.NO_SUCH_NODE.toString()) && peer.port() != 0) {

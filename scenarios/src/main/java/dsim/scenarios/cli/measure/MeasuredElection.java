@@ -64,7 +64,7 @@ final class MeasuredElection {
     List<String> check(Console console, List<String> ofStudy) {
         if (name.isEmpty() && !words().isEmpty()) {
             changes.refuseParameters();
-            throw new UsageException(words().get(0) + " needs a scenario to measure");
+            throw new UsageException(words().getFirst() + " needs a scenario to measure");
         }
         List<String> ofScenario = Stream.of("--initiators", "--starter")
                 .filter(option -> name.isPresent() && ofStudy.contains(option))

@@ -132,7 +132,7 @@ final class NextStudy {
 
     /** Starts one group after the other, and returns the time of the last start. */
     private Duration spaceStarts() {
-        Duration next = groups.get(0).start().at();
+        Duration next = groups.getFirst().start().at();
         for (Group group : groups) {
             String path = "nodes." + group.name() + ".start";
             if (next.equals(group.start().at()) && group.start().exceptions().isEmpty()) {
@@ -149,7 +149,7 @@ final class NextStudy {
     private void useSeeds(long count) {
         if (count != seeds.size()) {
             remove("--seeds", "");
-            Collections.addAll(words, "--seeds", seeds.get(0) + ".." + (seeds.get(0) + count - 1));
+            Collections.addAll(words, "--seeds", seeds.getFirst() + ".." + (seeds.getFirst() + count - 1));
             changes.add("runs " + count + " seeds");
         }
     }

@@ -284,7 +284,7 @@ public final class SweepCommand implements Callable<Integer> {
 
     private int execute(SweepPlan plan, ProgressLine progress) throws IOException, InterruptedException {
         JournalPlace place =
-                JournalPlace.open(console, plan.points().get(0).scenario().name(), fresh);
+                JournalPlace.open(console, plan.points().getFirst().scenario().name(), fresh);
         Path path = place.path();
         SweepResult result;
         try (Interruption interruption = new Interruption(console);
@@ -297,13 +297,13 @@ public final class SweepCommand implements Callable<Integer> {
                         kept + " of " + plan.runs() + " runs are reused from " + path + "; --fresh repeats them");
             }
             try (RunExecutor runs =
-                    options.executor().open(console, plan.points().get(0).scenario(), interruption)) {
+                    options.executor().open(console, plan.points().getFirst().scenario(), interruption)) {
                 progress.begin(plan.runs());
                 result = SweepRun.of(plan, runs, journal, new SweepRun.Watch(interruption::isWanted, progress::step));
             } catch (UncheckedIOException e) {
                 throw new UsageException(path + " cannot be written: " + IoErrors.of(e));
             }
-            SweepPoint first = plan.points().get(0);
+            SweepPoint first = plan.points().getFirst();
             SweepReport report = new SweepReport(
                     result,
                     changed.get().facts(first.values()),

@@ -58,7 +58,7 @@ public final class DebugOption {
             refuse("the scenario runs no programs. Actors run in dsim's own JVM: debug a @SimTest");
         } else if (!parts.matches() || (parts.group(2) != null && Integer.parseInt(parts.group(2)) > PORT_MAX)) {
             refuse("expected a node, or a node and a port such as "
-                    + nodes.get(0).name() + ":5006");
+                    + nodes.getFirst().name() + ":5006");
         }
         Optional<ProgramNode> node = nodes.stream()
                 .filter(each -> each.name().equals(parts.group(1)))
@@ -104,7 +104,7 @@ public final class DebugOption {
             try {
                 String line = in.readLine();
                 return line == null ? "" : line + "\n";
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return "";
             }
         }

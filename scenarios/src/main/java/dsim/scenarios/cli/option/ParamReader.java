@@ -85,7 +85,7 @@ record ParamReader(Console console, ParamOption param) {
             return table.map(CleanTable::text).orElse(text);
         } catch (IllegalArgumentException e) {
             throw new UsageException(file.name() + ": " + e.getMessage());
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             throw new UsageException(InputFile.outOfMemory(file.name()));
         }
     }

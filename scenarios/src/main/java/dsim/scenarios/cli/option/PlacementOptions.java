@@ -68,7 +68,7 @@ public final class PlacementOptions {
         List<String> names = Splitter.on(',').trimResults().omitEmptyStrings().splitToList(Strings.nullToEmpty(only));
         if (names.isEmpty()) {
             throw new UsageException("name the nodes that this process runs, as in --only "
-                    + scenario.groups().get(0).addresses().get(0).host());
+                    + scenario.groups().getFirst().addresses().getFirst().host());
         }
         ImmutableSet<String> local = OptionValues.nodes(ONLY, names, scenario);
         if (addresses == null || addresses.isEmpty()) {

@@ -38,7 +38,7 @@ final class ShortOptions {
             if (KEY.equals(option.descriptionKey())) {
                 Iterator<String> unread = values.computeIfAbsent(
                         option.longestName(),
-                        any -> ParameterOptions.values(option).iterator());
+                        _ -> ParameterOptions.values(option).iterator());
                 given.add(new Edit.Given(option.longestName(), unread.next()));
             }
         }

@@ -25,7 +25,7 @@ public final class Subcommands {
 
     /** Adds a subcommand without subcommands of its own. */
     public Subcommands with(String name, Supplier<Object> maker) {
-        return with(name, words -> maker.get());
+        return with(name, _ -> maker.get());
     }
 
     /**
@@ -48,7 +48,7 @@ public final class Subcommands {
 
     /** Whether the arguments name one of these subcommands, or need none. */
     public boolean areEnoughFor(ImmutableList<String> words) {
-        return words.isEmpty() || makers.containsKey(words.get(0));
+        return words.isEmpty() || makers.containsKey(words.getFirst());
     }
 
     /**
@@ -63,8 +63,8 @@ public final class Subcommands {
         } else if (areEnoughFor(words)) {
             ImmutableList<String> behind = words.subList(1, words.size());
             line.addSubcommand(
-                    words.get(0),
-                    Objects.requireNonNull(makers.get(words.get(0))).apply(behind));
+                    words.getFirst(),
+                    Objects.requireNonNull(makers.get(words.getFirst())).apply(behind));
         } else {
             makers.forEach((name, maker) ->
                     line.addSubcommand(name, maker.apply(words.equals(ALL) ? ALL : ImmutableList.of())));

@@ -35,7 +35,7 @@ public record JournalPlace(Path path, Journal journal) {
                 Path next = file(number == 1 ? own : own + "-" + number);
                 console.report(path + " " + e.getMessage() + " and is kept; this build uses " + next);
                 path = next;
-            } catch (Journal.BusyException e) {
+            } catch (Journal.BusyException _) {
                 throw new UsageException("another sweep of this scenario is running: it uses " + path);
             } catch (IOException e) {
                 throw new UsageException(path + " cannot be used: " + IoErrors.of(e));

@@ -39,7 +39,7 @@ public final class NumberedFile {
             try {
                 Files.createFile(path(number));
                 isReserved = true;
-            } catch (FileAlreadyExistsException e) {
+            } catch (FileAlreadyExistsException _) {
                 number++;
             } catch (IOException e) {
                 error = Optional.of(e);
@@ -79,7 +79,7 @@ public final class NumberedFile {
     private static boolean contains(Path file, String scenario) {
         try {
             return Files.isRegularFile(file) && MoreFiles.asByteSource(file).contentEquals(bytes(scenario));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -52,7 +52,7 @@ final class OutputHashes {
             if (Files.size(newer) >= listBytes) {
                 Files.move(newer, older, StandardCopyOption.ATOMIC_MOVE);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the next command keeps a copy
         }
     }
@@ -66,7 +66,7 @@ final class OutputHashes {
     private static boolean isListed(String hash, Path list) {
         try {
             return Files.readString(list, StandardCharsets.ISO_8859_1).contains(hash);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -52,7 +52,7 @@ record PendingFile(Path target, Path temporary) {
             access.setPermissions(before.permissions());
             access.setGroup(before.group());
             access.setOwner(before.owner());
-        } catch (FileSystemException e) {
+        } catch (FileSystemException _) {
             // Some file systems have no permissions, and only root may give a file away.
         }
     }

@@ -32,7 +32,7 @@ final class SpooledText implements Consumer<String>, AutoCloseable {
     public void close() {
         try {
             spool.reset();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the system cleans its temporary directory
         }
     }

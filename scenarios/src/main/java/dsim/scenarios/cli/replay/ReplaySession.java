@@ -128,7 +128,7 @@ public final class ReplaySession implements Closeable {
             Narration events = narration.begin(scenario);
             if (console.screen().isBrief() && story.nodes(scenario).isEmpty()) {
                 events.joiningBroadcasts(
-                        tell -> {}); // nobody waits for these rows, so the next sentence may end a broadcast
+                        _ -> {}); // nobody waits for these rows, so the next sentence may end a broadcast
             }
             watchers.add(events.following(story.nodes(scenario))
                     .remarking(RemoteSentences.of(file.header().plan(), scenario))

@@ -80,7 +80,7 @@ public final class RunWatchers implements AutoCloseable {
     public SimulatedRun newRun() {
         SimulatedRun run = new SimulatedRun(scenario, listeners().toArray(TraceSink[]::new));
         debugger.ifPresent(run::debugWith);
-        return run.findCausesWith((result, ofRepetitions) -> Optional.empty());
+        return run.findCausesWith((_, _) -> Optional.empty());
     }
 
     /**
@@ -89,7 +89,7 @@ public final class RunWatchers implements AutoCloseable {
      * @param reading the whole scenario, which {@code plan} may cut short
      */
     public SimulatedRun newInvestigatedRun(RunPlan plan, ParseResult reading) {
-        Optional<Scenario> whole = plan.until().map(any -> reading.orThrow());
+        Optional<Scenario> whole = plan.until().map(_ -> reading.orThrow());
         return newRun().findCausesWith(new Investigation(console.algorithms(), whole));
     }
 

@@ -91,9 +91,9 @@ public final class PlaygroundCommand implements Callable<Integer> {
             menu.put("The labs", labs);
         }
         Maps.filterKeys(scenarios, name -> !labs.containsKey(name))
-                .forEach((name, scenario) -> menu.computeIfAbsent(
-                                family(scenario.orThrow()), any -> new LinkedHashMap<>())
-                        .put(name, name));
+                .forEach(
+                        (name, scenario) -> menu.computeIfAbsent(family(scenario.orThrow()), _ -> new LinkedHashMap<>())
+                                .put(name, name));
         return menu;
     }
 

@@ -125,7 +125,7 @@ public final class ProgramChecks {
         String path = ProgramPaths.rebase(mapping, CHECKER.name());
         try {
             scope.files().read(path);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return scope.refuse(mapping.valuePlace(CHECKER.name()), "cannot read the checker '" + path + "'");
         }
         String file = path.substring(path.lastIndexOf('/') + 1);

@@ -130,9 +130,9 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
                 onLinks(
                         "",
                         ImmutableList.of(),
-                        (links, v) -> new Fault.Cut(links.from(), links.to(), links.bothWays()));
+                        (links, _) -> new Fault.Cut(links.from(), links.to(), links.bothWays()));
             case PARTITION -> new PartitionType();
-            case HEAL -> ValueTypes.oneOf(ImmutableMap.of(Scope.ALL, Scope.ALL)).as(all -> new Fault.Heal());
+            case HEAL -> ValueTypes.oneOf(ImmutableMap.of(Scope.ALL, Scope.ALL)).as(_ -> new Fault.Heal());
             case LOSS ->
                 onLinks(
                         ", p: 50%",
@@ -282,7 +282,7 @@ public final class FaultsFormat extends ValueType<FaultSchedule> {
     }
 
     private static boolean mayTakeDown(Fault fault, Target nodes) {
-        return fault.kind().takesDown() && mayMeet(fault.targets().get(0), nodes);
+        return fault.kind().takesDown() && mayMeet(fault.targets().getFirst(), nodes);
     }
 
     /** Reports a missing fault, unless an unknown key has been reported that may be its misspelt name. */

@@ -67,7 +67,7 @@ final class MessageType extends ValueType<MessageIdentity> {
                 || scope.refuse(
                                 tree.place(),
                                 "unknown message type '" + type + "' of "
-                                        + algorithms.asList().get(0) + ". " + Suggestions.hint(type, types))
+                                        + algorithms.asList().getFirst() + ". " + Suggestions.hint(type, types))
                         .isPresent();
     }
 

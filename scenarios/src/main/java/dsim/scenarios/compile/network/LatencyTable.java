@@ -65,7 +65,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
             if (values.size() == ListType.ENTRIES_MAX) {
                 throw new TableException(row.line(), "at most " + ListType.ENTRIES_MAX + " latencies");
             } else if (!Cells.isMissing(cell)) {
-                String own = units.computeIfAbsent(Cells.unit(cell), any -> unit(cell));
+                String own = units.computeIfAbsent(Cells.unit(cell), _ -> unit(cell));
                 Duration value = duration(row.line(), cell, mark, own.isEmpty() ? unit : own);
                 values.add(areRoundTrips ? Duration.ofNanos(value.toNanos() / 2) : value);
             }
@@ -89,7 +89,7 @@ record LatencyTable(ImmutableList<Duration> values, Optional<String> remark) {
                 .forEach(times::add);
         if (times.stream().anyMatch(named::contains)) {
             times.retainAll(named);
-        } else if (times.size() == 1 && ascends(table, times.get(0))) { // may say when each was measured
+        } else if (times.size() == 1 && ascends(table, times.getFirst())) { // may say when each was measured
             numbers.stream()
                     .filter(column -> !times.contains(column) && !ascends(table, column))
                     .forEach(times::add);

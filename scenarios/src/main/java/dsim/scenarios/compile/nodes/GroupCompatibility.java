@@ -45,7 +45,7 @@ final class GroupCompatibility {
                     .flatMap(earlier -> sharedCheck(earlier, algorithm).stream())
                     .findFirst()
                     .ifPresent(sentence ->
-                            scope.refuse(byAlgorithm.get(algorithm).get(0).place(GroupFormat.RUN), sentence));
+                            scope.refuse(byAlgorithm.get(algorithm).getFirst().place(GroupFormat.RUN), sentence));
         }
         byAlgorithm.asMap().forEach((algorithm, running) -> new GroupCompatibility(running, scope).check(algorithm));
     }
@@ -70,13 +70,13 @@ final class GroupCompatibility {
         groups.forEach(each -> algorithm
                 .problem(each.group().program().config(), nodes)
                 .ifPresent(sentence -> scope.refuse(each.place(GroupFormat.PARAMS), sentence)));
-        if (groups.size() > 1 || !groups.get(0).group().identity().given().isEmpty()) {
+        if (groups.size() > 1 || !groups.getFirst().group().identity().given().isEmpty()) {
             algorithm.identity().ifPresent(type -> checkIdentities(ConfigSchema.of(type)));
         }
     }
 
     private void checkEqual(Parameter<?> shared, ResolvedGroup other) {
-        ResolvedGroup first = groups.get(0);
+        ResolvedGroup first = groups.getFirst();
         if (!other.params().get(shared).equals(first.params().get(shared))) {
             scope.refuse(
                     place(other, shared.name()),

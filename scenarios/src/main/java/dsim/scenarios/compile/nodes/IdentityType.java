@@ -96,7 +96,7 @@ final class IdentityType extends ValueType<Identity> {
     }
 
     private static <T> ImmutableList<T> padded(T first, T others, int size) {
-        return Stream.iterate(first, previous -> others).limit(size).collect(ImmutableList.toImmutableList());
+        return Stream.iterate(first, _ -> others).limit(size).collect(ImmutableList.toImmutableList());
     }
 
     @Override
@@ -149,7 +149,7 @@ final class IdentityType extends ValueType<Identity> {
             Tree tree, Function<IdentityPart, Parameter<T>> parameter, T missing, Scope scope) {
         ImmutableList<Parameter<T>> all = numbers.stream().map(parameter).collect(ImmutableList.toImmutableList());
         if (!(tree instanceof Tree.Mapping mapping)) {
-            return all.get(0).type().read(tree, scope).map(value -> padded(value, missing, all.size()));
+            return all.getFirst().type().read(tree, scope).map(value -> padded(value, missing, all.size()));
         }
         Parameters parameters = new Parameters(ImmutableList.copyOf(all));
         parameters.refuseUnknown(mapping, scope, "identity of " + algorithm);

@@ -253,8 +253,8 @@ public final class ProgramFormat {
         } catch (IllegalArgumentException e) {
             scope.refuse(mapping.valuePlace(language.key()), String.valueOf(e.getMessage()));
         }
-        check(values.get(INPUT), mapping.valuePlace(INPUT.name()), group, scope, line -> {});
-        check(facts, mapping.valuePlace(WATCH.name()), group, scope, fact -> {});
+        check(values.get(INPUT), mapping.valuePlace(INPUT.name()), group, scope, _ -> {});
+        check(facts, mapping.valuePlace(WATCH.name()), group, scope, _ -> {});
         return Optional.of(new ProgramSettings(
                 language,
                 command,

@@ -109,7 +109,7 @@ public final class ProgramPaths {
     /** The folder that each group of programs names, relative to the loader. */
     public static ImmutableMap<String, Optional<String>> foldersOfGroups(Tree.Mapping scenario) {
         return ImmutableMap.copyOf(Maps.transformValues(
-                groups(scenario.copy()), group -> group.text(FOLDER).map(any -> rebase(group, FOLDER))));
+                groups(scenario.copy()), group -> group.text(FOLDER).map(_ -> rebase(group, FOLDER))));
     }
 
     /** Gives a folder to some groups. */

@@ -30,6 +30,6 @@ public final class OpenType extends ValueType<Tree> {
 
     @Override
     public ImmutableMap<String, Object> schema() {
-        return Json.object("type", types.size() == 1 ? types.get(0) : types);
+        return Json.object("type", types.size() == 1 ? types.getFirst() : types);
     }
 }

@@ -50,11 +50,11 @@ public final class TargetType extends ValueType<Target> {
     private static final Parameter<ImmutableList<Address>> LAST =
             Parameter.of("last", NODES, "the group whose last node is meant");
     private static final RecordType<Target> LAST_OF =
-            RecordType.checked("{last: p}", Parameters.of(LAST), (values, mapping, scope) -> {
+            RecordType.checked("{last: p}", Parameters.of(LAST), (values, _, scope) -> {
                 if (values.get(LAST).isEmpty()) {
                     return Optional.empty(); // the group's invalid count has been reported
                 }
-                Address last = values.get(LAST).reverse().get(0);
+                Address last = values.get(LAST).reversed().getFirst();
                 scope.targetAsLast(last);
                 return Optional.of(new Target.Nodes(ImmutableList.of(last)));
             });
@@ -92,7 +92,7 @@ public final class TargetType extends ValueType<Target> {
      */
     public static String text(Tree written, Target target) {
         return isLast(written) && target instanceof Target.Nodes nodes
-                ? nodes.addresses().get(0).host()
+                ? nodes.addresses().getFirst().host()
                 : FlowText.of(written);
     }
 

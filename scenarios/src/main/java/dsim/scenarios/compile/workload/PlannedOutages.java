@@ -33,7 +33,7 @@ public record PlannedOutages(ImmutableList<Group> groups, FaultSchedule faults) 
     }
 
     private static boolean crashes(Fault fault, Address node) {
-        return fault.kind().takesDown() && names(fault.targets().get(0), node);
+        return fault.kind().takesDown() && names(fault.targets().getFirst(), node);
     }
 
     private static boolean names(Target target, Address node) {

@@ -110,7 +110,7 @@ record RequestGenerator<A extends Record>(
                 .limit(COMBINATIONS_MAX)
                 .map(this::message)
                 .toList()
-                .get(0);
+                .getFirst();
     }
 
     /** The number of requests from a time on, with the mean pause. */

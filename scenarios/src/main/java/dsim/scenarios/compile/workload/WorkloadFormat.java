@@ -58,7 +58,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
         public Optional<Tree> read(Tree tree, Scope scope) {
             return tree instanceof Tree.Mapping
                     ? Optional.of(tree)
-                    : ValueTypes.TEXT.read(tree, scope).map(name -> tree);
+                    : ValueTypes.TEXT.read(tree, scope).map(_ -> tree);
         }
 
         @Override
@@ -147,7 +147,7 @@ public final class WorkloadFormat extends ValueType<PlannedAction> {
         } else if (algorithms.size() > 1) {
             return scope.refuse(mapping.valuePlace(NODE.name()), "these nodes run different algorithms");
         }
-        AlgorithmDefinition<?, ?, ?> algorithm = algorithms.asList().get(0);
+        AlgorithmDefinition<?, ?, ?> algorithm = algorithms.asList().getFirst();
         String name = values.get(DO);
         Optional<? extends ActionDefinition<?, ?>> action =
                 Scope.find(algorithm.actions(), ActionDefinition::name, name);

@@ -94,11 +94,11 @@ public record ClassList(
         Rows rows = new Rows();
         try {
             reader.ofCsvRecord(text.replaceFirst("^sep=.", "")).forEach(rows::add);
-        } catch (CsvParseException e) {
+        } catch (CsvParseException _) {
             throw new TableException(rows.line + 1, "a cell that begins with a quote has to end with one");
         }
         if (!rows.conflicts.isEmpty()) {
-            throw rows.conflicts.get(0);
+            throw rows.conflicts.getFirst();
         }
         return new ClassList(
                 ImmutableSet.copyOf(rows.students),
@@ -120,7 +120,7 @@ public record ClassList(
         void add(CsvRecord record) {
             List<String> row = Lists.transform(record.getFields(), String::strip);
             line = (int) record.getStartingLineNumber();
-            if (row.get(0).startsWith("# ")) {
+            if (row.getFirst().startsWith("# ")) {
                 return; // a comment that a spreadsheet has put in quotes
             }
             if (header.isEmpty() && values.isEmpty() && isHeader(row)) {
@@ -197,7 +197,7 @@ public record ClassList(
         private static String inLowerCase(String path) {
             List<String> steps = new ArrayList<>();
             for (String step : Splitter.on('.').split(path)) {
-                boolean isName = !steps.isEmpty() && steps.get(steps.size() - 1).matches("nodes|cells|message-type");
+                boolean isName = !steps.isEmpty() && steps.getLast().matches("nodes|cells|message-type");
                 steps.add(isName ? step : Ascii.toLowerCase(step));
             }
             return String.join(".", steps);

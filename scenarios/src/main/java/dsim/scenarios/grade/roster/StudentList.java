@@ -69,7 +69,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                 KIND,
                 new TableOptions(given.isPresent(), Optional.empty()));
         if (given.isEmpty() && isOneLineOfSeeds(table)) {
-            return parse(String.join("\n", table.sample().get(0).cells()), given);
+            return parse(String.join("\n", table.sample().getFirst().cells()), given);
         }
         boolean isOnePerRow = table.sample().stream().allMatch(row -> seeds(row).size() == 1);
         boolean hasUnnamedCells = table.sample().stream()
@@ -83,7 +83,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
         Map<Seed, String> names = new LinkedHashMap<>();
         for (TableRow row : Iterables.filter(column.isEmpty() ? table.raggedRows() : table.rows(), isStudent::test)) {
             List<String> found = column.map(index -> List.of(row.cell(index))).orElseGet(() -> seeds(row));
-            Seed seed = seed(found.size() == 1 ? found.get(0) : "")
+            Seed seed = seed(found.size() == 1 ? found.getFirst() : "")
                     .orElseThrow(() -> new TableException(
                             row.line(),
                             "missing seed, such as su:1234567"
@@ -118,7 +118,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
         if (!found.isEmpty() && Collections.disjoint(found, named)) {
             named.stream()
                     .filter(table.columnsOf(cell -> seed(cell).isPresent())::contains)
-                    .filter(column -> !table.sample().get(0).cell(column).matches("[01]"))
+                    .filter(column -> !table.sample().getFirst().cell(column).matches("[01]"))
                     .forEach(found::add);
         }
         return found;
@@ -132,7 +132,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
                         .filter(book::isStudent)
                         .anyMatch(row -> seed(row.cell(column)).isPresent()))
                 .findFirst()
-                .orElse(columns.get(0));
+                .orElse(columns.getFirst());
     }
 
     /** The column that the first applicable rule selects. */
@@ -171,7 +171,7 @@ public record StudentList(ImmutableMap<Seed, String> names, String summary) {
         }
         try {
             return Optional.of(Seed.parse(whole));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -43,7 +43,7 @@ public final class ExplorationReport {
         this.scenario = exploration.written();
         this.bounds = exploration.bounds();
         this.result = result;
-        this.last = result.levels().get(result.levels().size() - 1);
+        this.last = result.levels().getLast();
         this.complete = last.deviations() - (result.isComplete() ? 0 : 1);
     }
 
@@ -72,7 +72,7 @@ public final class ExplorationReport {
         sections.add(
                 result.found().isPresent()
                         ? Answer.of()
-                        : Answer.of("The search does not cover " + notCovered().get(0) + ", among other things.")
+                        : Answer.of("The search does not cover " + notCovered().getFirst() + ", among other things.")
                                 .showing(levels()));
         return Document.of(
                 "Exploration of " + scenario.name(),
@@ -123,7 +123,7 @@ public final class ExplorationReport {
         facts.add(
                 Facts.fact(
                         "seeds",
-                        SeedList.range(result.seeds().get(0), result.seeds().size())),
+                        SeedList.range(result.seeds().getFirst(), result.seeds().size())),
                 Facts.fact(
                         "window",
                         ValueTypes.text(bounds.window().low()) + " to "

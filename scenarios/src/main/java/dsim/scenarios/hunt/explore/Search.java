@@ -112,7 +112,7 @@ public final class Search {
 
     /** A deviation is placed in the run of its parent, so that run has to be the same each time. */
     private void requireRepeatable() {
-        Branch base = exploration.root(seeds.get(0));
+        Branch base = exploration.root(seeds.getFirst());
         Optional<String> first = evaluate(base, new StopCheck()).map(RunResult::digest);
         Optional<String> second = evaluate(base, new StopCheck()).map(RunResult::digest);
         if (second.isPresent() && !second.equals(first)) {

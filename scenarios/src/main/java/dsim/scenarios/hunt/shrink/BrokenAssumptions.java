@@ -97,7 +97,7 @@ public final class BrokenAssumptions {
     private boolean hasFailedItself() {
         boolean isOwnNode = failure.nodes().isEmpty()
                 ? scenario.algorithms().size() == 1
-                : nodes.stream().map(Address::host).anyMatch(failure.nodes().get(0)::equals);
+                : nodes.stream().map(Address::host).anyMatch(failure.nodes().getFirst()::equals);
         return isOwnNode && failed.stream().allMatch(assumptions::isJudgedBy);
     }
 

@@ -128,7 +128,7 @@ final class Cause {
         ScenarioDraft calm = calm(draft, faults);
         return failed.computeIfAbsent(
                 calm.text(),
-                text -> Candidates.tried(calm, run)
+                _ -> Candidates.tried(calm, run)
                         .map(result -> result.verdicts().stream()
                                 .filter(verdict -> !verdict.holds()
                                         || (verdict.isVacuous()

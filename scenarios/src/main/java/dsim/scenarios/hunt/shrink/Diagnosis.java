@@ -52,7 +52,7 @@ public record Diagnosis(Optional<Chaos> chaos, ScenarioShrinker.Failing smallest
     }
 
     private static String limit(ImmutableSetMultimap<String, String> broken) {
-        String algorithm = broken.keySet().asList().get(0);
+        String algorithm = broken.keySet().asList().getFirst();
         return "This may be a limit rather than a bug: " + algorithm + " guarantees this check only if "
                 + String.join(", and if ", Iterables.limit(broken.get(algorithm), CLAUSES_MAX)) + ".";
     }

@@ -44,6 +44,6 @@ final class DraftEntries {
 
     /** Nodes as a scenario names them: {@code p1} or {@code [p1, p2]}. */
     static String target(List<Address> nodes) {
-        return nodes.size() == 1 ? nodes.get(0).host() : names(nodes).toString();
+        return nodes.size() == 1 ? nodes.getFirst().host() : names(nodes).toString();
     }
 }

@@ -80,7 +80,7 @@ public final class FailureReport {
         ImmutableList.Builder<Section> sections = ImmutableList.builder();
         Failure failure = smallest.failure();
         sections.addAll(FailureStory.in(smallest.result())).add(facts(failure));
-        ImmutableList<String> variations = Variations.explained(smallest, any -> true);
+        ImmutableList<String> variations = Variations.explained(smallest, _ -> true);
         if (!variations.isEmpty()) {
             sections.add(new Paragraphs("variations", "What varies in the failing scenario", variations));
         }
@@ -92,9 +92,7 @@ public final class FailureReport {
                 "neighbour",
                 "Passing neighbour: " + passing,
                 ImmutableList.of("It passes without its last fault, "
-                        + FlowText.of(smallest.draft()
-                                .list("faults")
-                                .get(smallest.draft().list("faults").size() - 1))
+                        + FlowText.of(smallest.draft().list("faults").getLast())
                         + "."))));
         sections.add(events(smallest));
         ImmutableList<String> assumptions = smallest.result().scenario().algorithms().stream()
@@ -121,7 +119,7 @@ public final class FailureReport {
 
     /** The trail as lines, for the JSON field {@code events}. Readers see it as a table. */
     private static Listing events(ScenarioShrinker.Failing smallest) {
-        Table trail = (Table) FailureStory.in(smallest.result()).get(0);
+        Table trail = (Table) FailureStory.in(smallest.result()).getFirst();
         return new Listing(
                 "events",
                 "",

@@ -51,7 +51,7 @@ final class NodeRemoval {
                 .boxed()
                 .collect(ImmutableList.toImmutableList());
         int count = group.identity().given().isEmpty()
-                ? left.get(left.size() - 1)
+                ? left.getLast()
                 : group.count().orElseThrow();
         String without = IntStream.rangeClosed(1, count)
                 .filter(number -> !left.contains(number))

@@ -57,7 +57,7 @@ record WeakerFaults(Supplier<ScenarioDraft> best, Predicate<ScenarioDraft> fails
                             && fails.test(draft.with(
                                     path,
                                     left.size() == 1
-                                            ? FlowText.of(left.get(0))
+                                            ? FlowText.of(left.getFirst())
                                             : FlowText.of(Tree.Listing.of(value.place(), left)))));
         }
     }

@@ -49,7 +49,7 @@ final class LocalJudge implements TraceSink {
     private final LocalResults results;
     private final LocalWarnings warnings;
     private final Optional<Metric> electionMessages;
-    private Consumer<String> output = warning -> {};
+    private Consumer<String> output = _ -> {};
 
     /**
      * Creates the judge of a scenario whose nodes have their simulated addresses.

@@ -27,7 +27,7 @@ final class LocalWarnings implements TraceSink {
     private final ListMultimap<Address, LocalWarning> declaredByNode = ArrayListMultimap.create();
     private final Set<Address> needingState = new HashSet<>();
     private final Set<String> given = new LinkedHashSet<>();
-    private Consumer<String> output = warning -> {};
+    private Consumer<String> output = _ -> {};
 
     /** Creates the warnings of a scenario whose nodes have their simulated addresses. */
     LocalWarnings(Scenario scenario, Placement placement) {

@@ -61,7 +61,7 @@ final class Mismatches implements TraceSink {
 
     private final Table<Symptom, Address, String> warnings = HashBasedTable.create();
     private final Set<Address> withOtherIdentities = new HashSet<>();
-    private Consumer<String> output = warning -> {};
+    private Consumer<String> output = _ -> {};
 
     /**
      * Checks the addresses at once, and the messages as they arrive.

@@ -43,7 +43,7 @@ public final class AddressFile {
 
     private AddressFile(String name, Scenario scenario) {
         this.name = name;
-        this.nodes = nodes(scenario, group -> true);
+        this.nodes = nodes(scenario, _ -> true);
     }
 
     /**

@@ -219,7 +219,7 @@ public record LivePlan(
         List<String> kinds = Stream.concat(
                         scenario.faults().entries().stream()
                                 .map(entry -> entry.fault().kind().toString()),
-                        scenario.chaos().map(any -> "chaos").stream())
+                        scenario.chaos().map(_ -> "chaos").stream())
                 .distinct()
                 .toList();
         if (isAsPlanned() || (placement.isPresent() && report.status() == Status.UNREACHABLE) || kinds.isEmpty()) {

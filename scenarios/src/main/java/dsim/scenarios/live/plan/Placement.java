@@ -46,7 +46,7 @@ public record Placement(
 
     /** The crashes, restarts and pauses of named nodes at fixed times. Each process applies them to its own nodes. */
     public static ImmutableList<FaultSchedule.Entry> possibleFaults(Scenario scenario) {
-        return faultsOf(scenario, node -> true);
+        return faultsOf(scenario, _ -> true);
     }
 
     /** The possible faults that hit a local node. */

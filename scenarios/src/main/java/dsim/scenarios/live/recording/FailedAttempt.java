@@ -42,7 +42,7 @@ public final class FailedAttempt {
                             lines,
                             isOfCommand.test(header)
                                     || header.plan().placement().isPresent());
-        } catch (BrokenRecordException | IOException e) {
+        } catch (BrokenRecordException | IOException _) {
             return false;
         }
     }

@@ -221,8 +221,8 @@ public final class RecordedScenario implements TraceSink {
             List<String> keys = Splitter.on('.').splitToList(path);
             Tree.Mapping parent = keys.size() == 1
                     ? group
-                    : (Tree.Mapping) group.value(keys.get(0)).orElseThrow();
-            parent.put(keys.get(keys.size() - 1), group.place(), parse(value));
+                    : (Tree.Mapping) group.value(keys.getFirst()).orElseThrow();
+            parent.put(keys.getLast(), group.place(), parse(value));
         });
         List<String> lines = new ArrayList<>(List.of("  " + name + ":"));
         group.entries()

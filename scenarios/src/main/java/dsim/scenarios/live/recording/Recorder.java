@@ -36,7 +36,7 @@ public final class Recorder implements StepSink, Closeable {
     private ImmutableMap<String, String> options = ImmutableMap.of();
     private ScenarioChanges changes = ScenarioChanges.NONE;
     private Optional<ObserverClock> clock = Optional.empty();
-    private Consumer<String> onStop = why -> {};
+    private Consumer<String> onStop = _ -> {};
     private long bytes;
     private long steps;
     private boolean hasFailed;
@@ -109,7 +109,7 @@ public final class Recorder implements StepSink, Closeable {
 
     /** Writes how the run ended. */
     public void end(LiveResult result) {
-        onStop = why -> {}; // the report follows at once
+        onStop = _ -> {}; // the report follows at once
         if (stopped.isEmpty()) {
             String last = JsonPrinter.line(ImmutableMap.of(
                     "ended",

@@ -159,7 +159,7 @@ public record ReplayedRecording(
                 throws BrokenRecordException {
             ParseResult reading = recording.plan().read(registry, known);
             if (reading.scenario().isEmpty()) {
-                Diagnostic first = reading.problems().get(0);
+                Diagnostic first = reading.problems().getFirst();
                 throw new BrokenRecordException(
                         "line " + first.place().line() + " of its definition is invalid (recorded by "
                                 + recording.origin() + "): " + first.sentence());

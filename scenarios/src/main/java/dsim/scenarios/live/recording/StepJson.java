@@ -176,7 +176,7 @@ final class StepJson {
         } else if (type == ByteString.class) {
             try {
                 return ByteString.ofHex(text);
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 throw new BrokenRecordException("'" + name + "' must be hexadecimal digits");
             }
         } else if (type == String.class) {
@@ -195,7 +195,7 @@ final class StepJson {
         }
         try {
             return Optional.of(Instant.parse(JsonReader.text(object, CLOCK)));
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             throw new BrokenRecordException("invalid time '" + JsonReader.text(object, CLOCK) + "'");
         }
     }

@@ -72,7 +72,7 @@ public final class LiveRunReport {
         this.changes = changes;
         this.result = result;
         this.findings = result.findings().orElse(HostFindings.NONE);
-        this.observer = ofCommand.orElse(event -> {});
+        this.observer = ofCommand.orElse(_ -> {});
         this.hasUsersChecks = ofCommand.isEmpty();
     }
 

@@ -35,7 +35,7 @@ final class NotApplied {
             if (!scenario.faults().entries().isEmpty()) {
                 parts.put("faults", "the faults");
             }
-            scenario.chaos().ifPresent(any -> parts.put("chaos", "the random faults"));
+            scenario.chaos().ifPresent(_ -> parts.put("chaos", "the random faults"));
             if (!scenario.workload().isEmpty()) {
                 parts.put("workload", "the workload");
             }
@@ -53,7 +53,7 @@ final class NotApplied {
                                         .collect(Collectors.joining(", "))
                                 + ")");
             }
-            scenario.chaos().ifPresent(any -> parts.put("chaos", "the random faults"));
+            scenario.chaos().ifPresent(_ -> parts.put("chaos", "the random faults"));
         }
         if (plan.placement().isPresent() && !scenario.claims().isEmpty()) {
             parts.put("expect", "the checks, which need a view of all nodes");

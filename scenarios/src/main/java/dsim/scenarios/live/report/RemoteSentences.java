@@ -48,7 +48,7 @@ public final class RemoteSentences implements Function<TraceEvent, List<String>>
     public static Function<TraceEvent, List<String>> of(LivePlan plan, Scenario scenario) {
         return plan.placement().isPresent()
                 ? new RemoteSentences(plan.placement().get(), scenario)
-                : event -> List.of();
+                : _ -> List.of();
     }
 
     @Override

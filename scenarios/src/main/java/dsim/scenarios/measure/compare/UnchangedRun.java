@@ -39,7 +39,7 @@ record UnchangedRun(Request before, Request changed, RunResult result) {
     /** Tells the reader about the {@link #sharedEdits}. */
     Optional<String> remark() {
         return sharedEdits().stream()
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(fee -> "Both runs pay the new fee of " + fee.text() + ".");
     }
 

@@ -63,7 +63,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
 
     private Table.Columns<CostRow> table(String title) {
         Table.Columns<CostRow> table = Table.of("", title, rows);
-        if (rows.get(0).setup().loss().isPresent()) {
+        if (rows.getFirst().setup().loss().isPresent()) {
             table.numbers("", "loss", row -> row.setup().lossText()).leading(2);
         }
         return table.numbers("", "live nodes", CostRow::size);
@@ -185,7 +185,8 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
             List<CostRow> finished =
                     sameLoss.stream().filter(row -> total(row).isPresent()).toList();
             if (!finished.isEmpty()) {
-                chart.with(measured(finished).withColour(Palette.ELECTIONS.numberOf(label(finished.get(0)), names)));
+                chart.with(
+                        measured(finished).withColour(Palette.ELECTIONS.numberOf(label(finished.getFirst()), names)));
             }
         }
         if (!wording().isComparable()) {
@@ -207,7 +208,7 @@ record CostReport(String name, Experiment experiment, List<CostRow> rows) {
         List<Summary> messages =
                 finished.stream().flatMap(row -> total(row).stream()).toList();
         return Series.estimates(
-                label(finished.get(0)),
+                label(finished.getFirst()),
                 values(finished, CostRow::size),
                 values(messages, Summary::median),
                 values(messages, Summary::min),

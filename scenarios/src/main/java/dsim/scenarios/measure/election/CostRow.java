@@ -40,7 +40,7 @@ record CostRow(Trial.Setup setup, List<Trial> trials) {
     Optional<String> starter() {
         List<Optional<String>> starters =
                 finished().stream().map(ElectionCount::starter).distinct().toList();
-        return starters.size() == 1 ? starters.get(0) : Optional.empty();
+        return starters.size() == 1 ? starters.getFirst() : Optional.empty();
     }
 
     List<String> typesExcludedByName() {

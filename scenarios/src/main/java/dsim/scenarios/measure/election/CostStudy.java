@@ -149,7 +149,7 @@ public final class CostStudy {
                 .flatMap(row -> row.trials().stream())
                 .filter(trial -> !trial.isFinished() || trial.failure().isPresent())
                 .min(Comparator.comparing(Trial::isFinished))
-                .orElse(rows.get(rows.size() - 1).trials().get(0));
+                .orElse(rows.getLast().trials().getFirst());
         Request run = shown.setup().request().withSeed(Optional.of(Long.toString(shown.seed())));
         return workspace.call().with(run.command(consent));
     }

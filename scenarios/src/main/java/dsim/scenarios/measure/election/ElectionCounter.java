@@ -147,7 +147,7 @@ final class ElectionCounter {
                 leaders,
                 role -> role.holders().size() == 1,
                 role -> role.holders().size() + " nodes lead",
-                role -> Optional.empty());
+                _ -> Optional.empty());
     }
 
     /** The listeners of the run, in the order in which they must receive each event. */

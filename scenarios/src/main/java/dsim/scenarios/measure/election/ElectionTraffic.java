@@ -96,8 +96,8 @@ final class ElectionTraffic implements TraceSink {
                 Timeout timeout = new Timeout(event.node(), event.subject());
                 end(timeout);
                 if (justSent.size() == 1) {
-                    awaited.put(timeout, justSent.get(0));
-                    timeouts.put(justSent.get(0), timeout);
+                    awaited.put(timeout, justSent.getFirst());
+                    timeouts.put(justSent.getFirst(), timeout);
                 }
                 justSent.clear();
             }

@@ -28,7 +28,7 @@ public final class StarterNote {
                 .distinct()
                 .toList();
         return onlyElects && !hasProbes && receivers.size() == 1
-                ? Optional.of(receivers.get(0).host())
+                ? Optional.of(receivers.getFirst().host())
                 : Optional.empty();
     }
 

@@ -24,7 +24,7 @@ record ShownMetrics(ImmutableList<String> all, ImmutableList<String> brief, Immu
 
     static ShownMetrics of(List<String> metrics, List<Point> points) {
         ImmutableList<String> leading =
-                byGroup(metrics.get(0), points).limit(LEADING_MAX).collect(toImmutableList());
+                byGroup(metrics.getFirst(), points).limit(LEADING_MAX).collect(toImmutableList());
         ImmutableList<String> all = Stream.concat(
                         metrics.stream().flatMap(metric -> byGroup(metric, points)), metrics.stream())
                 .distinct()

@@ -32,7 +32,7 @@ final class SweepAlpha {
         if (points.stream().noneMatch(point -> point.values().containsKey(QUOTED))) {
             return metrics;
         }
-        Set<String> varied = points.get(0).point().values().keySet();
+        Set<String> varied = points.getFirst().point().values().keySet();
         List<String> all = new ArrayList<>(metrics);
         if ((varied.isEmpty() ? overridden : varied).stream().anyMatch(path -> path.endsWith(".count"))) {
             all.add(1, QUOTED);

@@ -52,7 +52,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         warnings(runs).ifPresent(sections::add);
         worstPlan(runs)
                 .ifPresent(run -> sections.add(PlannedFaultsOnly.field(
-                        run.summary().withoutRandomFaults().get(0), replay(run))));
+                        run.summary().withoutRandomFaults().getFirst(), replay(run))));
         return sections;
     }
 
@@ -139,9 +139,9 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                 .toList();
         return thrown.isEmpty()
                 ? ""
-                : "The check '" + thrown.get(0).check() + "' fails in " + Numbers.grouped(thrown.size()) + " of "
+                : "The check '" + thrown.getFirst().check() + "' fails in " + Numbers.grouped(thrown.size()) + " of "
                         + Numbers.counted(runs.size(), "run") + ". In the first of them, "
-                        + thrown.get(0).says() + ".";
+                        + thrown.getFirst().says() + ".";
     }
 
     private static String limits(List<Run> runs) {
@@ -221,9 +221,15 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                                         .toList())))
                 .values();
         return Table.of("", "Runs that did not pass, by failed checks, with the first of each group", groups)
-                .words("", valuesHeading(), group -> group.get(0).at().point().label())
+                .words(
+                        "",
+                        valuesHeading(),
+                        group -> group.getFirst().at().point().label())
                 .numbers("", "runs", List::size)
-                .words("", "verdict", group -> group.get(0).summary().outcome().toString())
+                .words(
+                        "",
+                        "verdict",
+                        group -> group.getFirst().summary().outcome().toString())
                 .words(
                         "",
                         "seeds",
@@ -231,13 +237,15 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
                                 .limit(SEEDS_MAX)
                                 .map(this::seed)
                                 .collect(Collectors.joining(", ", "", group.size() > SEEDS_MAX ? ", ..." : "")))
-                .with(Column.below("", "reason"), group -> reason(group.get(0).summary()))
-                .with(Column.below("", "command"), group -> replay(group.get(0)))
+                .with(
+                        Column.below("", "reason"),
+                        group -> reason(group.getFirst().summary()))
+                .with(Column.below("", "command"), group -> replay(group.getFirst()))
                 .build();
     }
 
     private String valuesHeading() {
-        return plan.points().get(0).values().isEmpty() ? "" : "values";
+        return plan.points().getFirst().values().isEmpty() ? "" : "values";
     }
 
     private String seed(Run run) {
@@ -251,7 +259,7 @@ record SweepFailures(SweepPlan plan, BiFunction<String, List<String>, Command> c
         return run.outcome() == Status.VACUOUS
                 ? run.untested()
                         .orElseGet(() ->
-                                RunReport.withoutEffect(plan.points().get(0).scenario()))
+                                RunReport.withoutEffect(plan.points().getFirst().scenario()))
                 : run.failed().stream()
                         .map(failure -> failure.check() + ": " + failure.says())
                         .collect(Collectors.joining("; "));

@@ -14,7 +14,7 @@ final class SweepLabels {
     private final boolean hasOneGroup;
 
     SweepLabels(SweepPlan plan) {
-        this.hasOneGroup = plan.points().get(0).scenario().groups().size() == 1;
+        this.hasOneGroup = plan.points().getFirst().scenario().groups().size() == 1;
     }
 
     /**

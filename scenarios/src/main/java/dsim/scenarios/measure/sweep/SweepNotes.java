@@ -90,7 +90,7 @@ final class SweepNotes {
      * has further elections, the means are not one starter's cost, so only a change of the starter is named.
      */
     static String starter(SweepPlan plan, List<Point> points) {
-        SweepPoint first = plan.points().get(0);
+        SweepPoint first = plan.points().getFirst();
         if (first.values().keySet().stream().anyMatch(path -> path.startsWith("workload"))) {
             return "";
         }

@@ -77,7 +77,7 @@ public record SweepResult(SweepPlan plan, ImmutableList<ImmutableList<RunSummary
     public Optional<String> unknownPart() {
         Set<String> names = new TreeSet<>();
         runs.forEach(point -> point.forEach(run -> names.addAll(run.metrics().keySet())));
-        for (MetricDefinition measure : plan.points().get(0).scenario().measures()) {
+        for (MetricDefinition measure : plan.points().getFirst().scenario().measures()) {
             if (measure.metric() instanceof MetricPart part && !names.contains(measure.name())) {
                 String prefix = part.whole().name() + ".";
                 List<String> parts = names.stream()

@@ -176,7 +176,7 @@ final class ClockInput {
         return timed.isEmpty() || samples.isEmpty()
                 ? ImmutableMap.of()
                 : TimesOfDay.offsetsFrom(
-                        timed.get(0),
+                        timed.getFirst(),
                         samples,
                         request.unchanged().read().orThrow().groups());
     }
@@ -252,7 +252,7 @@ final class ClockInput {
         try {
             return ValueTypes.DURATION.parse(
                     latency.or(() -> request.tree().text("network", "latency")).orElse(""));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             Edit.Given blamed = latency.filter(value -> value.contains(","))
                     .map(value -> new Edit.Given(ShortOption.LATENCY.flag(), value))
                     .orElseGet(() -> uses.values().iterator().next());

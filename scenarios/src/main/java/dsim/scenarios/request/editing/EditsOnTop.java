@@ -99,7 +99,7 @@ final class EditsOnTop {
     private boolean namesSameNode(String word, Tree.Mapping after) {
         try {
             return NodeNumbers.name(word, before).equals(NodeNumbers.name(word, after));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false; // no node has this identifier any more
         }
     }

@@ -70,7 +70,7 @@ public final class InputReader {
             InputReader reader = new InputReader(withParameters);
             for (List<Edit.Given> ofOption :
                     Multimaps.asMap(Multimaps.index(uses, Edit.Given::option)).values()) {
-                settings.addAll(reader.read(ofOption, latency, parameters, mayVary.test(ofOption.get(0))));
+                settings.addAll(reader.read(ofOption, latency, parameters, mayVary.test(ofOption.getFirst())));
             }
         }
         return withImplied(settings);
@@ -80,10 +80,10 @@ public final class InputReader {
     private List<Setting> read(
             List<Edit.Given> uses, Optional<String> latency, List<Setting> parameters, boolean isSweep) {
         List<Setting> settings = new ArrayList<>();
-        if (inputs.setsClocks(uses.get(0).option())) {
+        if (inputs.setsClocks(uses.getFirst().option())) {
             ClockInput clocks = new ClockInput(request);
             uses.forEach(use -> blaming(use, () -> clocks.add(use)));
-            blaming(uses.get(0), () -> settings.addAll(clocks.settings(latency, parameters)));
+            blaming(uses.getFirst(), () -> settings.addAll(clocks.settings(latency, parameters)));
             clocks.warning().ifPresent(request.reader()::warn);
             return settings;
         }

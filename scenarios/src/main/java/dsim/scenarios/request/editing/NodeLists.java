@@ -54,7 +54,7 @@ final class NodeLists {
         groups.forEach((name, node) -> nodes.add(name + ": " + FlowText.of(node)));
         while (nodes.size() < count) {
             nodes.add("clock" + (nodes.size() + 1) + ": "
-                    + FlowText.of(List.copyOf(groups.values()).get(groups.size() - 1)));
+                    + FlowText.of(List.copyOf(groups.values()).getLast()));
         }
         return count == groups.size() ? List.of() : List.of(withNodes(nodes.subList(0, count)));
     }
@@ -81,7 +81,7 @@ final class NodeLists {
         }
         List<Setting> settings = new ArrayList<>(List.of(withNodes(nodes)));
         changed("workload", request -> {
-                    put(request, "node", PROCESS + ids.get(0));
+                    put(request, "node", PROCESS + ids.getFirst());
                     put(request, "else", "{running: all}");
                 })
                 .ifPresent(settings::add);

@@ -84,7 +84,8 @@ record RequestLists(Places.Requests places, Edit.Given given, boolean isExercise
      * @param groups the groups that have the exercise's identifiers
      */
     List<Setting> settings(ImmutableList<String> paths, List<String> groups) {
-        List<Setting> settings = new ArrayList<>(List.of(new Setting(given, paths, ImmutableList.of(quoted().get(0)))));
+        List<Setting> settings =
+                new ArrayList<>(List.of(new Setting(given, paths, ImmutableList.of(quoted().getFirst()))));
         groups.forEach(group -> settings.add(
                 Setting.of(given, "nodes." + group + ".params." + places.recordedIn(), quoted().toString())));
         return settings;

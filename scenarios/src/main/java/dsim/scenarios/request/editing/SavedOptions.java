@@ -87,9 +87,8 @@ final class SavedOptions {
         }
         List<Given> all = new ArrayList<>(options);
         all.removeAll(uses);
-        all.add(
-                0,
-                new Given(uses.get(0).option(), nodes.stream().map(times::get).collect(Collectors.joining(","))));
+        all.addFirst(new Given(
+                uses.getFirst().option(), nodes.stream().map(times::get).collect(Collectors.joining(","))));
         return Optional.of(all);
     }
 

@@ -83,7 +83,7 @@ public final class SavedRunChange {
     }
 
     private Optional<Grid> asOneCommand(RecordSource original) {
-        Request start = request.withSource(original).keeping(edit -> false);
+        Request start = request.withSource(original).keeping(_ -> false);
         try {
             if (!givesStoredDefinition(start.unchanged().silent())) {
                 return Optional.empty();
@@ -95,7 +95,7 @@ public final class SavedRunChange {
                         ? Optional.of(read(base, all, saved.kept()))
                         : Optional.empty();
             });
-        } catch (UsageException e) {
+        } catch (UsageException _) {
             return Optional.empty(); // if a new option is to blame, editing on top refuses it too
         }
     }
@@ -104,7 +104,7 @@ public final class SavedRunChange {
         return new SavedOptions(request, start.tree(), List.of())
                 .oneCommandWith(List.of())
                 .flatMap(all -> reader.grid(
-                                withSet(start, all).withEnd(record.cut().map(ValueTypes::text)), all, option -> false)
+                                withSet(start, all).withEnd(record.cut().map(ValueTypes::text)), all, _ -> false)
                         .request()
                         .read()
                         .definition())
@@ -159,7 +159,7 @@ public final class SavedRunChange {
         ImmutableList<Setting> settings = grid.settings().stream()
                 .filter(setting -> added.contains(setting.given())
                         && !ClockInput.isAssumedDelay(
-                                setting.given(), setting.paths().get(0)))
+                                setting.given(), setting.paths().getFirst()))
                 .collect(ImmutableList.toImmutableList());
         settings.stream().filter(Setting::isVaried).map(Setting::given).forEach(added::remove);
         return new Grid(marked(grid.request(), repeated, added), settings);

@@ -144,7 +144,7 @@ public final class ScenarioOptions {
 
     private Setting setting(Edit.Given use, boolean isSweep) {
         List<Place> places = places(use.option());
-        ParamOption parameter = places.get(0).parameter();
+        ParamOption parameter = places.getFirst().parameter();
         String text = use.value();
         List<String> several =
                 isSweep && !parameter.isList() && parameter.type() != String.class ? ValueList.split(text) : List.of();

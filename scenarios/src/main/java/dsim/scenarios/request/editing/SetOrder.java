@@ -35,7 +35,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
         // Like any new option, a new list may replace a saved value.
         boolean hasNewList = !options.stream().allMatch(request.source().options()::repeats);
         List<Edit> before = new ArrayList<>(request.edits());
-        for (Edit edit : Lists.reverse(hasNewList ? request.newEdits() : request.edits())) {
+        for (Edit edit : (hasNewList ? request.newEdits() : request.edits()).reversed()) {
             Request with = request.silent().keeping(before::contains);
             if (edit.author() != Edit.Author.USER || !(namesListedNode(edit, with) || isLost(edit, with))) {
                 continue;
@@ -46,7 +46,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
                 before.subList(before.indexOf(edit), before.size())
                         .removeIf(later -> later.equals(edit) || later.path().startsWith(entry));
             } else {
-                request.reader().warnOfReplaced(edit, options.get(0));
+                request.reader().warnOfReplaced(edit, options.getFirst());
             }
         }
         List<Edit> after = new ArrayList<>(request.edits());
@@ -64,7 +64,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
         try {
             Request listed = listed(without);
             return !isInNode(edit, without) && isInNode(edit, listed) && changes(edit, listed);
-        } catch (UsageException e) {
+        } catch (UsageException _) {
             return false; // a list needs this edit
         }
     }
@@ -87,7 +87,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
             }
             boolean hasValue = changes(other, listed) && !changes(edit, listed);
             return !hasValue && areSame(listed, listed(without));
-        } catch (UsageException e) {
+        } catch (UsageException _) {
             return false; // a list needs this edit
         }
     }
@@ -137,7 +137,7 @@ record SetOrder(Request request, UnaryOperator<Request> lists) {
     }
 
     private static Request replacing(Request request, Edit old, Edit replacement) {
-        return request.keeping(any -> false)
+        return request.keeping(_ -> false)
                 .with(Lists.transform(request.edits(), edit -> edit.equals(old) ? replacement : edit));
     }
 }

@@ -102,12 +102,12 @@ record RunBatch<R extends Serializable>(
         if (programs.isEmpty()) {
             return reader.read(file, definition).orThrow();
         }
-        ProgramArchive archive = programs.get(0);
+        ProgramArchive archive = programs.getFirst();
         ParseResult reading =
                 reader.read(file, archive.unpack(files.apply(archive.name()), file, definition), Overrides.none());
         Scenario scenario = reading.scenario()
                 .orElseThrow(() -> new ProgramException("a worker cannot use the scenario: "
-                        + reading.problems().get(0).sentence()));
+                        + reading.problems().getFirst().sentence()));
         archive.requireSameIn(scenario);
         return scenario;
     }
@@ -118,7 +118,7 @@ record RunBatch<R extends Serializable>(
                 .findFirst()
                 .map(defined::until)
                 .orElse(defined);
-        return new LocalExecutor(1, event -> {}).run(scenario, definition, seeds, trial);
+        return new LocalExecutor(1, _ -> {}).run(scenario, definition, seeds, trial);
     }
 
     private static byte[] bytes(Result<?> result) {
@@ -148,7 +148,7 @@ record RunBatch<R extends Serializable>(
         if (!result.refusal().isEmpty()) {
             throw new ProgramException("on the cluster: " + result.refusal());
         } else if (!result.error().isEmpty()) {
-            Thrown thrown = result.error().get(0);
+            Thrown thrown = result.error().getFirst();
             throw new IllegalStateException("on the cluster: " + thrown, thrown);
         }
         return result.extracts();

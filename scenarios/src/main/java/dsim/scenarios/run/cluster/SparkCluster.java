@@ -136,7 +136,7 @@ public final class SparkCluster implements Cluster {
         try {
             Object tasks = call(context, "parallelize", List.of(task), 1);
             List<?> results = (List<?>) call(call(tasks, "map", function), "collect");
-            return (byte[]) results.get(0);
+            return (byte[]) results.getFirst();
         } catch (ReflectiveOperationException e) {
             throw stopped(e);
         }

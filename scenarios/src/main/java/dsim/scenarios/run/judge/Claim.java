@@ -33,7 +33,7 @@ public record Claim(ExpectationSpec spec, Expectation expectation, Optional<Dura
                         .plus(grace.orElse(Duration.ZERO))
                         .toNanos()
                 + 1;
-        grace.ifPresent(any -> expectation.onEndOfRun(laterNanos));
+        grace.ifPresent(_ -> expectation.onEndOfRun(laterNanos));
         return Optional.of(verdict(laterNanos));
     }
 

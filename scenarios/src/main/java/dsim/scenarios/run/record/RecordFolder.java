@@ -144,7 +144,7 @@ public record RecordFolder(Path directory) {
             Files.writeString(half, record, StandardCharsets.UTF_8);
             publish(half, directory.resolve(RUN));
             return true;
-        } catch (FileAlreadyExistsException e) {
+        } catch (FileAlreadyExistsException _) {
             return false;
         } finally {
             Files.deleteIfExists(half);
@@ -158,7 +158,7 @@ public record RecordFolder(Path directory) {
     private static void publish(Path half, Path whole) throws IOException {
         try {
             Files.createLink(whole, half);
-        } catch (UnsupportedOperationException | FileSystemException e) {
+        } catch (UnsupportedOperationException | FileSystemException _) {
             Files.move(half, Files.createFile(whole), StandardCopyOption.ATOMIC_MOVE);
         }
     }

@@ -122,7 +122,7 @@ public record RunRecord(RunPlan plan, String digest, Digest.Checkpoints marks) {
         }
         try {
             return hasRightSeal(asWritten(text)) || hasRightSeal(JsonPrinter.print(JsonReader.object(asWritten(text))));
-        } catch (BrokenRecordException e) {
+        } catch (BrokenRecordException _) {
             return false;
         }
     }

@@ -72,7 +72,7 @@ record ReportTimeline(RunResult result) {
     }
 
     private static Moment at(Map<Long, Moment> moments, long nanos) {
-        return moments.computeIfAbsent(Math.round(nanos / 1e6), key -> new Moment(nanos));
+        return moments.computeIfAbsent(Math.round(nanos / 1e6), _ -> new Moment(nanos));
     }
 
     /** The fault as the scenario states it, for programs that read the report. */

@@ -42,7 +42,7 @@ record ReportVerdict(RunResult result, Optional<String> unreachable) {
 
     /** A live run may pass although it has not tested a check. */
     private String passed(int all) {
-        if (all == 1 && result.verdicts().get(0).name().equals("always " + Programs.NO_EXCEPTION)) {
+        if (all == 1 && result.verdicts().getFirst().name().equals("always " + Programs.NO_EXCEPTION)) {
             return "no program raised an exception, but nothing else was checked. For 'watch' rules, checkers and"
                     + " assignments, see \"Test your own solution\" in labs.md";
         }
@@ -62,7 +62,7 @@ record ReportVerdict(RunResult result, Optional<String> unreachable) {
         if (!vacuous.isEmpty()) {
             return (result.ledger().isVacuous() ? idle + ", and " : "")
                     + (vacuous.size() == 1
-                            ? "'" + vacuous.get(0).name() + "' was not tested"
+                            ? "'" + vacuous.getFirst().name() + "' was not tested"
                             : vacuous.size() + " of " + result.verdicts().size() + " checks were not tested");
         } else if (result.ledger().isVacuous()) {
             return isTooShort ? idle : idle + ", so the run did not test it (may-be-idle: true allows this)";

@@ -357,7 +357,7 @@ public final class RunReport {
         wallMillis.ifPresent(
                 millis -> footer.add(new Fact("wallMillis", "run time", new Value.Quantity(millis, 0, "ms"))));
         footer.add(Facts.fact("digest", result.digest()));
-        unreachable.ifPresent(why -> footer.add(new Fact("hasReceived", "", metrics.hasReceived())));
+        unreachable.ifPresent(_ -> footer.add(new Fact("hasReceived", "", metrics.hasReceived())));
         return Facts.topLevel(footer.addAll(facts).build());
     }
 }

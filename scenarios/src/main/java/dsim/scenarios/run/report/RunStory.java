@@ -150,7 +150,7 @@ final class RunStory {
     ImmutableList<String> gapsAndOverlaps(boolean isLive) {
         ImmutableList.Builder<String> sentences = ImmutableList.builder();
         for (List<Period> periods : byRole()) {
-            RoleChange first = periods.get(0).change();
+            RoleChange first = periods.getFirst().change();
             String since = first.atNanos() == 0 ? "In all, " : "Apart from the start, ";
             total(periods, holders -> holders == 0, "gap")
                     .ifPresent(total -> sentences.add(since + "no node " + verb(first.role(), true) + total));
@@ -214,7 +214,7 @@ final class RunStory {
     /** For each role, a sentence on who holds it at the end, or who has won it. */
     ImmutableList<String> ends() {
         Stream<String> holders = byRole().stream()
-                .map(periods -> periods.get(periods.size() - 1).change())
+                .map(periods -> periods.getLast().change())
                 .filter(last -> !finishedElections.containsKey(last.role()))
                 .map(last -> "At the end, " + state(last) + ".");
         return Stream.concat(winners().stream(), holders).collect(ImmutableList.toImmutableList());
@@ -251,7 +251,7 @@ final class RunStory {
                                         - Math.max(nanos, period.change().atNanos())
                                 >= shortNanos())
                 .findFirst()
-                .orElse(periods.get(periods.size() - 1))
+                .orElse(periods.getLast())
                 .change();
         return "the crash of " + text.names(crash.nodes()) + ", " + state(next);
     }
@@ -281,7 +281,7 @@ final class RunStory {
 
     private List<Period> periods(Collection<RoleChange> ofRole) {
         List<RoleChange> changes = new ArrayList<>(ofRole);
-        String role = changes.get(0).role();
+        String role = changes.getFirst().role();
         long endNanos = endNanos(role);
         if (finishedElections.containsKey(role)) {
             changes.removeIf(

@@ -79,7 +79,7 @@ public final class RunTimeline implements TraceSink {
             sent.values().forEach(RunTimeline::halve);
             binNanos *= 2;
         }
-        sent.computeIfAbsent(MessageTypes.nameOf(event.subject()), any -> new long[BINS])[
+        sent.computeIfAbsent(MessageTypes.nameOf(event.subject()), _ -> new long[BINS])[
                 (int) (event.timeNanos() / binNanos)]++;
         inFlight.put(event.message(), event.timeNanos());
     }

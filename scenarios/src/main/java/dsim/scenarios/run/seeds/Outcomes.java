@@ -106,7 +106,7 @@ public record Outcomes(
         if (failed > 0) {
             return Optional.empty();
         } else if (!idleFaults.isEmpty()) {
-            return Optional.of("The planned fault '" + idleFaults.get(0)
+            return Optional.of("The planned fault '" + idleFaults.getFirst()
                     + "' had no effect in any run. Correct the fault, or mark it with 'may-be-idle: true'.");
         } else if (isMostlyStalled()) {
             return Optional.of(

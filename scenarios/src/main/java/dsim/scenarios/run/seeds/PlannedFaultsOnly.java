@@ -63,7 +63,7 @@ public record PlannedFaultsOnly(ImmutableList<Integer> positions, ImmutableList<
                 .boxed()
                 .collect(ImmutableList.toImmutableList());
         List<String> settings = new ArrayList<>();
-        scenario.chaos().ifPresent(any -> settings.add("chaos="));
+        scenario.chaos().ifPresent(_ -> settings.add("chaos="));
         if (planned.size() < faults.size()) {
             settings.add(FAULTS + "=" + Lists.transform(planned, FlowText::of));
         }

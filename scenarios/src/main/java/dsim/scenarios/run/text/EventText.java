@@ -156,7 +156,7 @@ public final class EventText {
     private static String duration(String text) {
         try {
             return ValueTypes.text(Duration.parse(text));
-        } catch (DateTimeParseException | ArithmeticException e) {
+        } catch (DateTimeParseException | ArithmeticException _) {
             return text; // it only looks like one
         }
     }

@@ -146,7 +146,7 @@ public final class FaultText {
         if (line.affected() > 0
                 || line.armedAtNanos().isEmpty()
                 || line.entry().fault().kind().scope() != FaultKind.Scope.NODES
-                || !(line.entry().fault().targets().get(0) instanceof Target.Nodes target)) {
+                || !(line.entry().fault().targets().getFirst() instanceof Target.Nodes target)) {
             return "";
         }
         return firstStart(ImmutableSet.copyOf(target.addresses()))
@@ -268,7 +268,7 @@ public final class FaultText {
     public String names(List<Address> nodes) {
         int last = nodes.size() - 1;
         if (nodes.size() >= NAMES_MAX && areConsecutive(nodes)) {
-            return terms.nameOf(nodes.get(0)) + "–" + terms.nameOf(nodes.get(last));
+            return terms.nameOf(nodes.getFirst()) + "–" + terms.nameOf(nodes.get(last));
         } else if (last < 0 || last >= NAMES_MAX) {
             return Numbers.counted(nodes.size(), "node");
         }
@@ -277,7 +277,7 @@ public final class FaultText {
 
     private boolean areConsecutive(List<Address> nodes) {
         return scenario.groups().stream().map(Group::addresses).anyMatch(group -> {
-            int first = group.indexOf(nodes.get(0));
+            int first = group.indexOf(nodes.getFirst());
             return first >= 0
                     && group.subList(first, Math.min(group.size(), first + nodes.size()))
                             .equals(nodes);

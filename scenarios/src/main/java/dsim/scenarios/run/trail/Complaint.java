@@ -1,6 +1,5 @@
 package dsim.scenarios.run.trail;
 
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.check.ClientRequest;
 import dsim.check.Operation;
@@ -153,7 +152,7 @@ final class Complaint {
     private List<Step> mentionedLines(List<Address> named) {
         List<Step> lines = (named.isEmpty() ? likelyNodes() : named)
                 .stream()
-                        .flatMap(node -> mostMentioned(steps.at(node).reverse().stream()
+                        .flatMap(node -> mostMentioned(steps.at(node).reversed().stream()
                                         .filter(step -> step.subject() instanceof ProgramObservation.Output))
                                 .stream())
                         .toList();
@@ -189,7 +188,7 @@ final class Complaint {
 
     /** The earlier observation of the same type that shares the most values with the explanation. */
     private Optional<Step> counterpart(Step wrong) {
-        return mostMentioned(steps.all.reverse().stream()
+        return mostMentioned(steps.all.reversed().stream()
                 .filter(step -> step.isBefore(wrong)
                         && step.is(Kind.OBSERVATION)
                         && step.type().equals(wrong.type())));
@@ -215,7 +214,7 @@ final class Complaint {
      * behind, and the running node that reported last.
      */
     private List<Address> likelyNodes() {
-        Optional<Step> match = mostMentioned(steps.all.reverse().stream().filter(Complaint::isReport))
+        Optional<Step> match = mostMentioned(steps.all.reversed().stream().filter(Complaint::isReport))
                 .filter(step -> mentions(step) > 2);
         Map<Address, Long> lastReportNanos = new LinkedHashMap<>();
         for (Step step : steps.all) {
@@ -227,7 +226,7 @@ final class Complaint {
         }
         if (match.isPresent() || lastReportNanos.isEmpty()) {
             return match
-                    .or(() -> steps.all.reverse().stream()
+                    .or(() -> steps.all.reversed().stream()
                             .filter(Complaint::isReport)
                             .findFirst())
                     .stream()
@@ -238,7 +237,7 @@ final class Complaint {
                 .sorted(Comparator.<Address>comparingLong(node -> lastReportNanos.getOrDefault(node, 0L))
                         .thenComparingInt(node -> steps.sentBy(node).size()))
                 .toList();
-        return Stream.of(running.get(0), Iterables.getLast(running)).distinct().toList();
+        return Stream.of(running.getFirst(), running.getLast()).distinct().toList();
     }
 
     /** Whether a step is a line of a program, or an observation of an actor other than a client's operation. */
@@ -256,7 +255,7 @@ final class Complaint {
      * The last report of a node that was no mere repetition. If a program reports its leader, only these reports count.
      */
     private Optional<Step> lastChange(Address node) {
-        List<Step> latestFirst = steps.at(node).reverse();
+        List<Step> latestFirst = steps.at(node).reversed();
         List<Step> reports = latestFirst.stream()
                 .filter(step -> step.subject() instanceof ProgramObservation.KnowsLeader)
                 .toList();
@@ -269,7 +268,7 @@ final class Complaint {
         int change = 0;
         while (change + 1 < reports.size()
                 && reports.get(change + 1).index > startIndex
-                && reports.get(change + 1).subject().equals(reports.get(0).subject())) {
+                && reports.get(change + 1).subject().equals(reports.getFirst().subject())) {
             change++;
         }
         return reports.stream().skip(change).findFirst().or(() -> start);

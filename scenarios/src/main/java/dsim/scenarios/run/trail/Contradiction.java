@@ -32,7 +32,7 @@ final class Contradiction {
 
     /** Explains operations that are in the order of their ends. */
     static Optional<String> among(List<QuotedOperation> quoted) {
-        return ImmutableList.copyOf(quoted).reverse().stream()
+        return ImmutableList.copyOf(quoted).reversed().stream()
                 .filter(each -> each.hasSucceeded()
                         && (each.isRead() || each.begin().subject() instanceof Operation.CompareAndSet))
                 .findFirst()

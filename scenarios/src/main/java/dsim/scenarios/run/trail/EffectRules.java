@@ -4,7 +4,6 @@ import static dsim.scenarios.run.trail.Ranking.LIKELY;
 import static dsim.scenarios.run.trail.Ranking.NEXT;
 import static dsim.scenarios.run.trail.Ranking.POSSIBLE;
 
-import com.google.common.collect.Lists;
 import dsim.sim.socket.ConnectionSink.Incident;
 import dsim.trace.TraceEvent.Kind;
 import java.util.Comparator;
@@ -22,7 +21,7 @@ record EffectRules(Ranking ranking, StepsToFailure steps, Faults faults) {
 
     /** Of many faults, only the faults count that other rules have connected with the failure. */
     void showEffects() {
-        List<Step> chosen = faults.all.reverse().stream()
+        List<Step> chosen = faults.all.reversed().stream()
                 .filter(fault -> faults.all.size() <= FEW_FAULTS
                         || ranking.rankOf(fault) < POSSIBLE
                         || Faults.hitsOneMessage(fault))
@@ -59,7 +58,7 @@ record EffectRules(Ranking ranking, StepsToFailure steps, Faults faults) {
                         && ranking.isInformative(step))
                 .sorted(Comparator.comparing(step -> step.origin, Step.IN_ORDER))
                 .toList();
-        Stream<Step> before = Lists.reverse(sent).stream().filter(step -> step.origin.isBefore(fault));
+        Stream<Step> before = sent.reversed().stream().filter(step -> step.origin.isBefore(fault));
         Stream<Step> after = sent.stream().filter(step -> step.origin.atNanos() >= Faults.endOf(fault));
         ranking.propose(rank + NEXT, after.limit(1));
         ranking.propose(rank + 2 * NEXT, before.limit(1));
@@ -68,8 +67,8 @@ record EffectRules(Ranking ranking, StepsToFailure steps, Faults faults) {
     /** A loss matters from the first message on, but a delay matters most for the message that arrives last. */
     private List<Step> mostTelling(List<Step> hit) {
         List<Step> missing = hit.stream().filter(step -> step.is(Kind.SEND)).toList();
-        return ranking.varied((missing.isEmpty() ? Lists.reverse(hit) : missing)
-                        .stream().filter(Step::isMessage))
+        return ranking.varied(
+                        (missing.isEmpty() ? hit.reversed() : missing).stream().filter(Step::isMessage))
                 .limit(2)
                 .toList();
     }

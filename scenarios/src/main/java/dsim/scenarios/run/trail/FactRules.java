@@ -27,7 +27,7 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
         complaint.endings.forEach(step -> ranking.propose(FACT, step));
         ranking.propose(
                 FACT,
-                steps.all.reverse().stream()
+                steps.all.reversed().stream()
                         .filter(step ->
                                 step.subject() instanceof ProgramObservation.Exited exit && exit.status() != 0));
         if (complaint.facts.stream().anyMatch(Step::isMessage)) {
@@ -105,7 +105,7 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
         ranking.propose(
                 recent,
                 StepsToFailure.firstOfEach(
-                                steps.sentBy(fact.node()).reverse().stream()
+                                steps.sentBy(fact.node()).reversed().stream()
                                         .filter(sent -> sent.origin.isBefore(fact))
                                         .limit(PROPOSALS_MAX),
                                 Step::type)
@@ -203,7 +203,7 @@ record FactRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Mes
         ranking.propose(
                 POSSIBLE,
                 StepsToFailure.firstOfEach(
-                                steps.all.reverse().stream()
+                                steps.all.reversed().stream()
                                         .filter(step -> step.subject() instanceof ProgramObservation.Preempted
                                                 && step.atNanos() >= begin
                                                 && nodes.contains(step.node())),

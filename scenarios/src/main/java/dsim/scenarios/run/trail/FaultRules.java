@@ -5,7 +5,6 @@ import static dsim.scenarios.run.trail.Ranking.LIKELY;
 import static dsim.scenarios.run.trail.Ranking.NEXT;
 import static dsim.scenarios.run.trail.Ranking.POSSIBLE;
 
-import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
@@ -22,7 +21,7 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
     void showDisturbances(List<Step> core) {
         Set<Address> nodes = Ranking.nodesIn(core);
         long begin = Ranking.beginOf(core);
-        List<Step> disturbed = steps.messages.reverse().stream()
+        List<Step> disturbed = steps.messages.reversed().stream()
                 .filter(step -> step.isDisturbed() && step.atNanos() >= begin && nodes.contains(step.receiver()))
                 .toList();
         ranking.propose(
@@ -38,7 +37,7 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
      */
     void showRoles(List<Step> core, List<FailedRun.Promotion> promotions) {
         Set<Address> nodes = Ranking.nodesIn(core);
-        Stream<Step> latestFirst = Lists.reverse(promotions).stream()
+        Stream<Step> latestFirst = promotions.reversed().stream()
                 .filter(each -> complaint.facts.isEmpty() || nodes.contains(each.node()))
                 .flatMap(each -> stepOf(each).stream())
                 .limit(2);
@@ -58,7 +57,7 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
 
     /** The step in which a node took a role. There is none if the node only got its role back at the end of a pause. */
     private Optional<Step> stepOf(FailedRun.Promotion promotion) {
-        List<Step> ofNode = steps.at(promotion.node()).reverse();
+        List<Step> ofNode = steps.at(promotion.node()).reversed();
         Optional<Step> report = ofNode.stream()
                 .filter(step -> step.atNanos() == promotion.atNanos() && Complaint.isReport(step))
                 .findFirst();
@@ -90,7 +89,7 @@ record FaultRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Fa
         Set<Address> nodes = Ranking.nodesIn(core);
         ranking.propose(
                 LIKELY,
-                faults.all.reverse().stream()
+                faults.all.reversed().stream()
                         .filter(step -> step.is(Kind.CRASH) && (nodes.contains(step.node()) || step.end.isEmpty()))
                         .limit(2));
         ranking.propose(DIRECT - 2 * NEXT, faults.separating(complaint.nodes));

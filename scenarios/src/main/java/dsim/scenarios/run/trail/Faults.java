@@ -85,7 +85,7 @@ final class Faults {
 
     /** The faults that were not over when the check failed, latest first. */
     Stream<Step> lasting() {
-        return all.reverse().stream().filter(fault -> fault.end.isEmpty());
+        return all.reversed().stream().filter(fault -> fault.end.isEmpty());
     }
 
     /** The cuts and partitions that still separate some of the nodes when the check fails, latest first. */
@@ -155,7 +155,7 @@ final class Faults {
      * network did.
      */
     Optional<Step> causeOf(Step message) {
-        return all.reverse().stream()
+        return all.reversed().stream()
                 .filter(fault -> hasDisturbed(fault, message))
                 .findFirst();
     }

@@ -49,7 +49,7 @@ public final class MessageText {
 
     /** The text of a step's subject. For a message, it includes the type. */
     String of(Step step) {
-        return contents.computeIfAbsent(step, any -> read(step, fields -> fields));
+        return contents.computeIfAbsent(step, _ -> read(step, fields -> fields));
     }
 
     /** The text of a message without the fields that the narration and the player leave out too. */
@@ -111,7 +111,7 @@ public final class MessageText {
                 .filter(word -> word.substring(word.indexOf('=') + 1).equals(payload.type()))
                 .findFirst()
                 .ifPresent(words::remove);
-        words.add(0, payload.type());
+        words.addFirst(payload.type());
         return String.join(" ", words);
     }
 

@@ -6,7 +6,6 @@ import static dsim.scenarios.run.trail.Ranking.LIKELY;
 import static dsim.scenarios.run.trail.Ranking.NEXT;
 import static dsim.scenarios.run.trail.Ranking.POSSIBLE;
 
-import com.google.common.collect.Lists;
 import dsim.actor.Address;
 import dsim.scenarios.program.ProgramObservation;
 import dsim.trace.TraceEvent;
@@ -56,8 +55,7 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
                             ranking.varied(messages.stream()), step -> List.of(step.type(), step.isLost())));
             ranking.propose(rank + LIKELY, ranking.varied(messages.stream()));
         }
-        ranking.propose(
-                rank + LIKELY, ranking.varied(Lists.reverse(sent).stream()).limit(2));
+        ranking.propose(rank + LIKELY, ranking.varied(sent.reversed().stream()).limit(2));
         ranking.propose(
                 rank + DIRECT,
                 StepsToFailure.firstOfEach(later.stream().filter(step -> step.is(Kind.DISCONNECT)), Step::type)
@@ -76,7 +74,7 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
      * missed since.
      */
     private void showRetries() {
-        List<Step> retries = StepsToFailure.firstOfEach(steps.messages.reverse().stream(), Step::channel)
+        List<Step> retries = StepsToFailure.firstOfEach(steps.messages.reversed().stream(), Step::channel)
                 .filter(last -> last.isRepetition)
                 .limit(CHANNELS_MAX)
                 .flatMap(last -> steps.sentBy(last.sender()).stream()
@@ -111,7 +109,7 @@ record OmissionRules(Ranking ranking, StepsToFailure steps, Complaint complaint,
             return Optional.empty();
         }
         long failureNanos = complaint.failure.atNanos();
-        return steps.sentBy(node).reverse().stream()
+        return steps.sentBy(node).reversed().stream()
                 .findFirst()
                 .map(last -> last.origin.atNanos())
                 .filter(last -> last >= changeNanos && last - changeNanos < (failureNanos - changeNanos) / 2)

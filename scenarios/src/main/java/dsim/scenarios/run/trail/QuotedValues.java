@@ -2,7 +2,6 @@ package dsim.scenarios.run.trail;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import dsim.check.Property;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +42,7 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
         if (own.size() <= 1 || others.isEmpty()) {
             return own.subList(Math.max(0, own.size() - WORDS_OF_FACT_MAX), own.size());
         }
-        List<String> other = others.get(0);
+        List<String> other = others.getFirst();
         Set<String> shared = new HashSet<>(other);
         Stream<String> differing = shared.equals(new HashSet<>(own))
                 ? IntStream.range(0, own.size())
@@ -60,7 +59,7 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
             return wordsOf(operation.value().orElse(""));
         } else if (subject instanceof Property.Decided decided) {
             List<String> key = Words.of(decided.key());
-            return key.isEmpty() || !areDecisionsGeneric() ? wordsOf(decided.value()) : List.of(Iterables.getLast(key));
+            return key.isEmpty() || !areDecisionsGeneric() ? wordsOf(decided.value()) : List.of(key.getLast());
         } else if (subject instanceof Property.Delivered delivered) {
             return wordsOf(delivered.message());
         } else if (subject instanceof Property.HasState state) {
@@ -127,7 +126,7 @@ record QuotedValues(Complaint complaint, StepsToFailure steps, MessageText texts
         String wording = texts.of(fact) + " " + (fact.subject() instanceof Property.Event event ? event.line() : "");
         return nearby.stream()
                 .filter(part -> part.contains("=")
-                        && Words.contains(wording, Words.of(part).get(0)))
+                        && Words.contains(wording, Words.of(part).getFirst()))
                 .findFirst()
                 .or(() -> nearby.stream().max(Comparator.comparingInt(part -> Collections.frequency(nearby, part))));
     }

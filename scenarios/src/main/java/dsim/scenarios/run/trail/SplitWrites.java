@@ -42,8 +42,8 @@ record SplitWrites(Function<Payload, List<Payload>> writes, Verdict failure) {
                     step.isFirstPart = true;
                     joined.add(step);
                 }
-            } else if (ended.get(0).bytes().size() > part.bytes().size()) {
-                joined.add(step.asRestOf(ended.get(0)));
+            } else if (ended.getFirst().bytes().size() > part.bytes().size()) {
+                joined.add(step.asRestOf(ended.getFirst()));
             } else {
                 joined.add(step);
             }

@@ -77,7 +77,7 @@ final class StepText {
                     if (step.is(Kind.OBSERVATION) && algorithm.hasNarrator()) {
                         sentence.ifPresentOrElse(told -> narration.put(step, told), () -> passedOver.add(step));
                     }
-                } catch (RuntimeException e) {
+                } catch (RuntimeException _) {
                     return; // the narrator needs an event that was not kept, so later observations are shown with their
                     // fields
                 }
@@ -100,7 +100,7 @@ final class StepText {
      * same node.
      */
     boolean fitsInto(List<Step> row, Step next) {
-        Step first = row.get(0);
+        Step first = row.getFirst();
         if (first.is(Kind.CRASH) && next.is(Kind.CRASH)) {
             return first.atNanos() == next.atNanos() && crash(first, true).equals(crash(next, true));
         }
@@ -120,7 +120,7 @@ final class StepText {
 
     /** Describes one step, or several messages that share a row, in about a given number of characters. */
     String of(List<Step> row, int length) {
-        Step first = row.get(0);
+        Step first = row.getFirst();
         if (first.is(Kind.CRASH)) {
             return names(row, Step::node) + crash(first, row.size() == 1);
         } else if (!first.isMessage()) {

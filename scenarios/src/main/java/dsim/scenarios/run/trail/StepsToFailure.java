@@ -130,7 +130,7 @@ final class StepsToFailure {
      */
     void countRepetitions(ImmutableSortedSet<Long> faultNanos) {
         Map<List<Object>, Step> next = new HashMap<>();
-        for (Step message : messages.reverse()) {
+        for (Step message : messages.reversed()) {
             message.phase = faultNanos.headSet(message.atNanos(), true).size();
             Step later = message.isDuplicate ? null : next.put(List.of(message.channel(), message.subject()), message);
             if (later != null) {
@@ -166,7 +166,7 @@ final class StepsToFailure {
     /** The steps of a node and the messages to it before a given step, latest first. */
     Stream<Step> before(Address node, Step limit) {
         int found = Collections.binarySearch(at(node), limit, Step.IN_ORDER);
-        return at(node).subList(0, found < 0 ? -found - 1 : found).reverse().stream();
+        return at(node).subList(0, found < 0 ? -found - 1 : found).reversed().stream();
     }
 
     /** How many messages have the type of a given message. Heartbeats have high numbers. */
@@ -198,7 +198,7 @@ final class StepsToFailure {
      * reaction.
      */
     Optional<Step> interruption(Step step) {
-        return at(step.node()).reverse().stream()
+        return at(step.node()).reversed().stream()
                 .filter(each -> each.subject() instanceof ProgramObservation.Preempted
                         && each.coincidesWith(step)
                         && step.isBefore(each))
@@ -215,10 +215,10 @@ final class StepsToFailure {
                 .filter(each -> each.isInput() && !each.is(Kind.TIMER))
                 .limit(4 * INPUTS_MAX)
                 .toList();
-        if (earlier.isEmpty() || !earlier.get(0).isMessage()) {
+        if (earlier.isEmpty() || !earlier.getFirst().isMessage()) {
             return trigger(step).stream().toList();
         }
-        Step last = earlier.get(0);
+        Step last = earlier.getFirst();
         Map<Address, Long> askedAt = new HashMap<>();
         sentBy(step.node()).stream()
                 .filter(sent -> sent.origin.isBefore(last))

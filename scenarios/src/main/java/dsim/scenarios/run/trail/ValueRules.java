@@ -48,7 +48,7 @@ record ValueRules(Ranking ranking, StepsToFailure steps, Complaint complaint, Me
                 .min(Step.IN_ORDER)
                 .filter(first -> steps.trigger(first).filter(Step::isMessage).isPresent())
                 .ifPresent(first -> ranking.propose(
-                        value.equals(values.get(0)) && complaint.operations.isEmpty() ? LIKELY - NEXT : POSSIBLE,
+                        value.equals(values.getFirst()) && complaint.operations.isEmpty() ? LIKELY - NEXT : POSSIBLE,
                         steps.inputs(first).stream().filter(Step::isMessage)));
     }
 

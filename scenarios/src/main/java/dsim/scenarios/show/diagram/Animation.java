@@ -180,7 +180,7 @@ public final class Animation {
 
     private void outages() {
         Map<Integer, Long> untilNanos = new HashMap<>();
-        for (RecordedEvent event : ImmutableList.copyOf(recorded.events).reverse()) {
+        for (RecordedEvent event : ImmutableList.copyOf(recorded.events).reversed()) {
             boolean isOutage = event.kind == Kind.CRASH || event.kind == Kind.PAUSE;
             int node = isOutage ? scene.position(event.node) : -1;
             if (node >= 0) {

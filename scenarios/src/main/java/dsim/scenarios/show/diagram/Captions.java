@@ -61,7 +61,7 @@ final class Captions {
                 returns.merge(
                         event.atNanos,
                         recorded.places.get(event.node) + (event.kind == Kind.START ? " restarts" : " resumes"),
-                        (first, second) -> "several nodes return");
+                        (_, _) -> "several nodes return");
             }
         }
         return returns;

@@ -134,6 +134,6 @@ final class FailureOnset {
 
     private boolean hasAllEventsUpTo(Verdict failure) {
         return events.size() < capacity
-                || (!events.isEmpty() && events.get(events.size() - 1).timeNanos() > failure.atNanos());
+                || (!events.isEmpty() && events.getLast().timeNanos() > failure.atNanos());
     }
 }

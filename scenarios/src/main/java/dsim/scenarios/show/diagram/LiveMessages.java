@@ -174,7 +174,7 @@ public final class LiveMessages {
     }
 
     private Queue<Sent> underWayTo(Address receiver) {
-        return underWay.computeIfAbsent(receiver, any -> EvictingQueue.create(UNDER_WAY_MAX));
+        return underWay.computeIfAbsent(receiver, _ -> EvictingQueue.create(UNDER_WAY_MAX));
     }
 
     /**

@@ -173,7 +173,7 @@ public final class Moment implements GroupPicture {
     /** Removes the copy that arrives or is dropped. */
     private Optional<Message> end(TraceEvent event) {
         List<Message> copies = waiting.get(event.message());
-        return copies.isEmpty() ? Optional.empty() : Optional.of(copies.remove(0));
+        return copies.isEmpty() ? Optional.empty() : Optional.of(copies.removeFirst());
     }
 
     @Override

@@ -119,7 +119,7 @@ final class NodeStyles {
                 ? -1
                 : state.meaning().map(NodeStyles::colourOf).orElseGet(() -> acquire(state.group()));
         if (!own.isEmpty()) {
-            release(own.get(own.size() - 1).look().colour());
+            release(own.getLast().look().colour());
         }
         Point2D place = state.turn().isPresent() ? layout.onRing(state.turn().getAsDouble()) : layout.middle();
         List<Integer> path = ImmutableList.copyOf(Lists.transform(state.path(), this::position));
@@ -154,7 +154,7 @@ final class NodeStyles {
     private int acquire(String group) {
         Integer colour = groupColours.get(group);
         if (colour == null) {
-            int next = idle.isEmpty() ? free.get(groupColours.size() % free.size()) : idle.get(0);
+            int next = idle.isEmpty() ? free.get(groupColours.size() % free.size()) : idle.getFirst();
             if (!idle.isEmpty()) {
                 groupColours.values().removeIf(each -> each == next);
             }

@@ -39,7 +39,7 @@ final class Ring {
         }
         if (count > 0) {
             drawn.put(sorted.get(count - 1) - 1, spread[count - 1] - 1);
-            drawn.put(sorted.get(0) + 1, spread[0] + 1);
+            drawn.put(sorted.getFirst() + 1, spread[0] + 1);
         }
     }
 

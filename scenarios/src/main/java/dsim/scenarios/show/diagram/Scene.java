@@ -96,7 +96,7 @@ final class Scene {
                 new LinkedHashSet<>(IntStream.range(0, nodes.size()).boxed().toList()));
         for (Group group : result.scenario().groups()) {
             List<Integer> members = positions(group.addresses());
-            members.forEach(member -> connected.union(members.get(0), member));
+            members.forEach(member -> connected.union(members.getFirst(), member));
         }
         for (RecordedEvent event : recorded.events) {
             if (event.kind == Kind.SEND
@@ -108,7 +108,7 @@ final class Scene {
         }
         Map<Integer, List<String>> systems = new LinkedHashMap<>();
         for (int node = 0; node < nodes.size(); node++) {
-            systems.computeIfAbsent(connected.find(node), first -> new ArrayList<>())
+            systems.computeIfAbsent(connected.find(node), _ -> new ArrayList<>())
                     .add(nodes.get(node));
         }
         return systems.size() > SYSTEMS_MAX || systems.values().stream().anyMatch(system -> system.size() == 1)

@@ -125,7 +125,7 @@ public final class PacketCapture implements TraceSink {
             Link link = new Link(message.identity().from(), message.to());
             Transport<?> transport = transports.get(link.from());
             if (transport != null) {
-                Codec<?> codec = codecs.computeIfAbsent(link, any -> transport.codec(link.from()));
+                Codec<?> codec = codecs.computeIfAbsent(link, _ -> transport.codec(link.from()));
                 boolean isDatagram = message.content() instanceof Payload payload && payload.isDatagram();
                 packets(
                         message,
@@ -138,7 +138,7 @@ public final class PacketCapture implements TraceSink {
     }
 
     private int host(Address node) {
-        return hosts.computeIfAbsent(node, any -> hosts.size() + 1);
+        return hosts.computeIfAbsent(node, _ -> hosts.size() + 1);
     }
 
     @SuppressWarnings("unchecked") // a node sends messages of its own transport

@@ -94,7 +94,7 @@ public final class MessageNarrator {
         if (broadcast.isEmpty() || event.kind() != TraceEvent.Kind.SEND) {
             return false;
         }
-        TraceEvent first = broadcast.get(0);
+        TraceEvent first = broadcast.getFirst();
         return event.timeNanos() == first.timeNanos()
                 && event.node().equals(first.node())
                 && event.subject().equals(first.subject());
@@ -103,7 +103,7 @@ public final class MessageNarrator {
     /** Tells the last sending, which has waited for further receivers. Call this before printing any other sentence. */
     public void flush() {
         if (!broadcast.isEmpty()) {
-            TraceEvent first = broadcast.get(0);
+            TraceEvent first = broadcast.getFirst();
             List<String> receivers =
                     Lists.transform(broadcast, sent -> sent.peer().host());
             tell(

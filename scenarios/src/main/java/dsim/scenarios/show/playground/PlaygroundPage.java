@@ -55,7 +55,7 @@ public final class PlaygroundPage {
             text(index)
                     .lines()
                     .map(line -> List.of(line.split(" ")))
-                    .forEach(words -> exports.putAll(words.get(0), words.subList(1, words.size())));
+                    .forEach(words -> exports.putAll(words.getFirst(), words.subList(1, words.size())));
             return new Simulator(index, exports.build());
         }
 

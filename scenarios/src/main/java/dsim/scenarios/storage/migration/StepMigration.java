@@ -35,7 +35,7 @@ public final class StepMigration {
             step.put("connection", connection);
         }
         step.computeIfPresent(
-                "why", (field, why) -> Ascii.toUpperCase(why.toString()).replace('-', '_'));
+                "why", (_, why) -> Ascii.toUpperCase(why.toString()).replace('-', '_'));
         if (stored.get("does") instanceof List<?> effects) {
             step.put(
                     "does",

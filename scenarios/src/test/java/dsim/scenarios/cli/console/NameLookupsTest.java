@@ -27,6 +27,6 @@ class NameLookupsTest {
 
     @Test
     void keepUnknownNamesForTheErrorMessage() {
-        assertEquals(List.of(FIRST, SECOND), NameLookups.everyAddress(List.of(FIRST, SECOND), name -> List.of()));
+        assertEquals(List.of(FIRST, SECOND), NameLookups.everyAddress(List.of(FIRST, SECOND), _ -> List.of()));
     }
 }

@@ -58,7 +58,7 @@ class FailureFilesTest {
                 .read(name, text)
                 .orThrow()
                 .groups()
-                .get(0)
+                .getFirst()
                 .addresses()
                 .size();
     }

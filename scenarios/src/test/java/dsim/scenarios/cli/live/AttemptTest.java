@@ -30,7 +30,7 @@ class AttemptTest {
         Attempt first = Attempt.first(true);
 
         assertTrue(first.isFirst());
-        assertEquals(Optional.empty(), first.next(event -> {}, Map.of()));
+        assertEquals(Optional.empty(), first.next(_ -> {}, Map.of()));
         assertEquals(Optional.empty(), first.next(new Wishes(Optional.empty(), Optional.empty()), Map.of()));
     }
 

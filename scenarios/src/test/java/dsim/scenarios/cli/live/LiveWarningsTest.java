@@ -66,7 +66,7 @@ class LiveWarningsTest {
     private void watchPeers(boolean needsCaller, Address... peers) {
         PeerWatch watch = new PeerWatch(new Member(ImmutableSet.copyOf(peers), needsCaller), host, NODES);
         Stream.of(peers).forEach(peer -> watch.on(event(TraceEvent.Kind.SEND, SELF, traced(peer), "")));
-        watch.printTo((sentence, nanos) -> printed.add(sentence));
+        watch.printTo((sentence, _) -> printed.add(sentence));
     }
 
     @ParameterizedTest
@@ -123,7 +123,7 @@ class LiveWarningsTest {
         new Misunderstandings(
                         host,
                         NODES,
-                        new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll"), false),
+                        new Alternatives(Optional.of("--dialect"), false, _ -> Set.of("poll"), false),
                         printed::add)
                 .watch(() -> false, Duration.ZERO);
 
@@ -188,7 +188,7 @@ class LiveWarningsTest {
         Misunderstandings withDialects = new Misunderstandings(
                 host,
                 NODES,
-                new Alternatives(Optional.of("--dialect"), false, bytes -> Set.of("poll"), false),
+                new Alternatives(Optional.of("--dialect"), false, _ -> Set.of("poll"), false),
                 printed::add);
 
         converse(Stage.ACCEPTED, ByteString.empty(), isClosed);

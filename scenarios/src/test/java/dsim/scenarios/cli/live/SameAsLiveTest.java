@@ -71,7 +71,7 @@ class SameAsLiveTest {
         ModeScenario live = scenarioOf(simulated.algorithm(), command);
         Splitter.on(' ').omitEmptyStrings().split(settings).forEach(setting -> live.set("params." + setting));
 
-        assertEquals(essentials(live.read(1).orThrow().groups().get(0).program()), essentials(simulated));
+        assertEquals(essentials(live.read(1).orThrow().groups().getFirst().program()), essentials(simulated));
     }
 
     /** The live peer is another description of the same actor, with files on disk. */

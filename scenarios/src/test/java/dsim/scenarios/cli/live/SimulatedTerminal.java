@@ -50,20 +50,20 @@ final class SimulatedTerminal implements TraceSink {
 
     /** Runs the first node of a group. */
     SimulatedTerminal(Group group) {
-        self = group.addresses().get(0);
+        self = group.addresses().getFirst();
         usesTcp = group.program().transport().kind() != Transport.Kind.DATAGRAM;
         observer = observer(group.program());
-        AdvisingObserver adviser = observer instanceof AdvisingObserver own ? own : event -> {};
+        AdvisingObserver adviser = observer instanceof AdvisingObserver own ? own : _ -> {};
         ImmutableMap<String, Address> nodes = ImmutableMap.of(self.host(), Address.of("127.0.0.1", self.port()));
         Misunderstandings protocols = new Misunderstandings(host, nodes, Alternatives.NONE, warnings::add);
         protocols.watch(() -> observer.failure().isPresent(), adviser.longestRound());
         PeerWatch peers = new PeerWatch(adviser, host, nodes);
-        peers.printTo((sentence, nanos) -> warnings.add(sentence));
+        peers.printTo((sentence, _) -> warnings.add(sentence));
         listeners = ImmutableList.of(observer, protocols, peers);
     }
 
     private static <C extends Record> LiveObserver observer(ConfiguredAlgorithm<C, ?, ?> program) {
-        return observer(program.config(), program.algorithm().liveModes().get(0));
+        return observer(program.config(), program.algorithm().liveModes().getFirst());
     }
 
     private static <C extends Record, O extends Record> LiveObserver observer(

@@ -54,17 +54,14 @@ class MarkdownOptionTest {
                             "distance",
                             "has --md",
                             Distance.class,
-                            (given, trials) -> report(Answer.of("It is " + given.md() + "."))),
+                            (given, _) -> report(Answer.of("It is " + given.md() + "."))),
                     new Study<>(
                             "words",
                             "has a table only in its short answer",
                             Names.class,
-                            (given, trials) -> report(Answer.of("It is so.").showing(table("", given)))),
+                            (given, _) -> report(Answer.of("It is so.").showing(table("", given)))),
                     new Study<>(
-                            "names",
-                            "has no answer",
-                            Names.class,
-                            (given, trials) -> report(table(given.name(), given))));
+                            "names", "has no answer", Names.class, (given, _) -> report(table(given.name(), given))));
         }
 
         private static Table table(String title, Names given) {

@@ -88,7 +88,7 @@ class NextStudyIT {
     void theGapCoversAJoinThatGoesOnAfterItsFirstLink() throws IOException {
         peers("for other in neighbours[:1]: print('add', 'p' + other); time.sleep(1.9)", "");
 
-        String command = next(study("s.yaml --seeds 1..2")).get(0);
+        String command = next(study("s.yaml --seeds 1..2")).getFirst();
 
         assertTrue(command.contains("nodes.p.start.every=2.9s"), command);
     }
@@ -99,7 +99,7 @@ class NextStudyIT {
         lab.write("server.py", SERVER.replace("choice(ends)", "choice(ends + 9 * sorted(set(ends)))"));
 
         String command = next(study("s.yaml --seeds 1..2 --sizes 60 --set stop.at=5.75s"))
-                .get(0);
+                .getFirst();
 
         assertTrue(command.contains("stop.at=7s"), command);
     }
@@ -119,7 +119,7 @@ class NextStudyIT {
         peers("", "");
 
         String command = next(study("s.yaml --seeds 1..2 --csv a.csv --html b.html --svg c.svg"))
-                .get(0);
+                .getFirst();
 
         assertTrue(command.contains("--csv a.csv --html b.html --svg c.svg"), command);
     }
@@ -168,7 +168,7 @@ class NextStudyIT {
     }
 
     private JsonNode pasted(JsonNode study) {
-        String command = next(study).get(0).replace("'", "").replace(" --bootstrap 0", "");
+        String command = next(study).getFirst().replace("'", "").replace(" --bootstrap 0", "");
         return study(command.substring(command.indexOf("s.yaml")));
     }
 

@@ -248,11 +248,11 @@ class PrintedSamplesTest {
     void fitsAColumnThatLacksOneSignOfPorts() throws IOException {
         String ports = lines(60, node -> "Peer," + (6000 + node));
 
-        assertEquals(60, fit("kind,size\n" + ports).get(0), "a header");
-        assertEquals(19, fit(lines(19, node -> "Peer," + (6000 + node))).get(0), "few numbers");
-        assertEquals(62, fit(ports + "\nPeer,6000".repeat(2)).get(0), "a frequent number");
-        assertEquals(61, fit(ports + "\nPeer,20000").get(0), "a tail");
+        assertEquals(60, fit("kind,size\n" + ports).getFirst(), "a header");
+        assertEquals(19, fit(lines(19, node -> "Peer," + (6000 + node))).getFirst(), "few numbers");
+        assertEquals(62, fit(ports + "\nPeer,6000".repeat(2)).getFirst(), "a frequent number");
+        assertEquals(61, fit(ports + "\nPeer,20000").getFirst(), "a tail");
         assertEquals(
-                60, fit(lines(60, node -> "city" + node + "," + (6000 + node))).get(0), "different words");
+                60, fit(lines(60, node -> "city" + node + "," + (6000 + node))).getFirst(), "different words");
     }
 }

@@ -56,7 +56,7 @@ class SearchTest {
     private record Writer(GroupContext<Config> group, Context<Note, NoTimer> context) implements Actor<Note, NoTimer> {
         @Override
         public void onStart() {
-            Address first = group.nodes().get(0);
+            Address first = group.nodes().getFirst();
             for (int i = 1; i <= group.config().notes() && !context.self().equals(first); i++) {
                 context.send(first, new Note(i));
             }
@@ -76,7 +76,7 @@ class SearchTest {
 
         @Override
         public void onStart() {
-            context.send(group.nodes().get(0), new Note(STARTS.incrementAndGet()));
+            context.send(group.nodes().getFirst(), new Note(STARTS.incrementAndGet()));
         }
 
         @Override
@@ -110,8 +110,7 @@ class SearchTest {
     }
 
     private static List<Long> runs(Exploration exploration) {
-        return Lists.transform(
-                search(exploration).run(UNBOUNDED, 3, level -> {}).levels(), Search.Level::runs);
+        return Lists.transform(search(exploration).run(UNBOUNDED, 3, _ -> {}).levels(), Search.Level::runs);
     }
 
     private static long total(Exploration exploration) {

@@ -52,7 +52,7 @@ final class EchoWave implements Actor<EchoWave.Message, EchoWave.Timer> {
     static Algorithm<Config, Message, Timer> algorithm() {
         return Algorithm.named("echo-wave", Config.class, Message.class, EchoWave::new)
                 .summary("a wave that counts the nodes")
-                .tolerates((config, nodes) -> Tolerance.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
+                .tolerates((_, _) -> Tolerance.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
                 .check("all-finished", "all nodes have finished", run -> new AllFinished(run.nodes()))
                 .role("speaker", "the node that has sent the latest message", LastSender::new)
                 .build();

@@ -57,9 +57,9 @@ final class Mutex implements Actor<Mutex.Message, Mutex.Timer> {
     static Algorithm<Config, Message, Timer> algorithm() {
         return Algorithm.named("mutex", Config.class, Message.class, Mutex::new)
                 .summary("a lock that needs the reply of every other node")
-                .tolerates((config, nodes) -> Tolerance.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
+                .tolerates((_, _) -> Tolerance.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
                 .check("all-finished", "all nodes have finished", run -> new AllFinished(run.nodes()))
-                .check("exclusive", "one node at a time holds the lock", run -> Property.mutualExclusion())
+                .check("exclusive", "one node at a time holds the lock", _ -> Property.mutualExclusion())
                 .role("speaker", "the node that has sent the latest message", LastSender::new)
                 .build();
     }

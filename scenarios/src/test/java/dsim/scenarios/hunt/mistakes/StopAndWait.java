@@ -52,8 +52,8 @@ final class StopAndWait implements Actor<StopAndWait.Message, StopAndWait.Timer>
     static Algorithm<Config, Message, Timer> algorithm() {
         return Algorithm.named("stop-and-wait", Config.class, Message.class, StopAndWait::new)
                 .summary("a transfer of one packet at a time")
-                .tolerates((config, nodes) ->
-                        Tolerance.of(FaultKind.CRASH, FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
+                .tolerates(
+                        (_, _) -> Tolerance.of(FaultKind.CRASH, FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
                 .check("all-finished", "all nodes have finished", run -> new AllFinished(run.nodes()))
                 .role("speaker", "the node that has sent the latest message", LastSender::new)
                 .build();
@@ -62,7 +62,7 @@ final class StopAndWait implements Actor<StopAndWait.Message, StopAndWait.Timer>
     @Override
     public void onStart() {
         next = (Integer) context.restoredState().orElse(0);
-        if (nodes.get(0).equals(context.self())) {
+        if (nodes.getFirst().equals(context.self())) {
             onTimer(Timer.SEND);
         }
     }
@@ -70,7 +70,7 @@ final class StopAndWait implements Actor<StopAndWait.Message, StopAndWait.Timer>
     @Override
     public void onTimer(Timer timer) {
         if (next < PACKETS) {
-            context.send(nodes.get(nodes.size() - 1), unacknowledged.computeIfAbsent(next, Data::new));
+            context.send(nodes.getLast(), unacknowledged.computeIfAbsent(next, Data::new));
             if (bug != Bug.FORGETS_TIMER) {
                 context.setTimer(Timer.SEND, Duration.ofMillis(200));
             }

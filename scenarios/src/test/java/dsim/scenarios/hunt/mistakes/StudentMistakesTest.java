@@ -221,10 +221,9 @@ class StudentMistakesTest {
     void anExceptionIsNotExcusedByAnotherAlgorithm() throws IOException {
         plant(new Mistake("stop-and-wait", "throws"));
         Algorithm<?, ?, ?> bystander = Algorithm.<NoSettings, StopAndWait.Message, String>named(
-                        "bystander", NoSettings.class, StopAndWait.Message.class, (group, context) ->
-                                (from, message) -> {})
+                        "bystander", NoSettings.class, StopAndWait.Message.class, (_, _) -> (_, _) -> {})
                 .summary("does nothing")
-                .tolerates((config, nodes) -> Tolerance.of())
+                .tolerates((_, _) -> Tolerance.of())
                 .build();
         String command = "run lab.yaml --json --set chaos= --set network.duplicate=50% --set nodes.other.run=bystander";
 

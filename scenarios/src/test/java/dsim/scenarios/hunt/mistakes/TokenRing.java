@@ -51,16 +51,16 @@ final class TokenRing implements Actor<TokenRing.Message, TokenRing.Timer> {
     static Algorithm<Config, Message, Timer> algorithm() {
         return Algorithm.named("token-ring", Config.class, Message.class, TokenRing::new)
                 .summary("a lock that goes round")
-                .tolerates((config, nodes) -> Tolerance.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
+                .tolerates((_, _) -> Tolerance.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.REORDER))
                 .check("all-finished", "all nodes have finished", run -> new AllFinished(run.nodes()))
-                .check("exclusive", "one node at a time holds the lock", run -> Property.mutualExclusion())
+                .check("exclusive", "one node at a time holds the lock", _ -> Property.mutualExclusion())
                 .role("speaker", "the node that has sent the latest message", LastSender::new)
                 .build();
     }
 
     @Override
     public void onStart() {
-        if (ring.get(0).equals(context.self())) {
+        if (ring.getFirst().equals(context.self())) {
             enter(0);
         }
     }

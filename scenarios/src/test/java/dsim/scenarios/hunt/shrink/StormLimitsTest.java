@@ -105,7 +105,8 @@ class StormLimitsTest {
         assertEquals(
                 fromMillis,
                 IntStream.rangeClosed(1, 30)
-                        .mapToLong(seed -> faults(scenario, seed).get(0).at().toMillis())
+                        .mapToLong(
+                                seed -> faults(scenario, seed).getFirst().at().toMillis())
                         .min()
                         .orElseThrow());
     }
@@ -130,7 +131,7 @@ class StormLimitsTest {
 
         assertEquals(
                 OptionalLong.of(crashMillis * 1_000_000),
-                result.ledger().lines().get(0).armedAtNanos());
+                result.ledger().lines().getFirst().armedAtNanos());
         assertEquals(requests, sends.size());
     }
 

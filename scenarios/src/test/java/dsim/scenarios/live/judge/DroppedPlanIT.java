@@ -60,7 +60,7 @@ class DroppedPlanIT {
             """);
 
         assertEquals(Status.VACUOUS, idle.outcome());
-        assertTrue(idle.verdicts().get(0).advice().contains("--as-planned"));
+        assertTrue(idle.verdicts().getFirst().advice().contains("--as-planned"));
     }
 
     @ParameterizedTest

@@ -151,7 +151,7 @@ class PlacementIT {
                 assertEquals(
                         Collections.nCopies(4, "true"), live.required("checks").findValuesAsString("vacuous"));
                 assertEquals(0, live.required("warnings").size());
-                assertEquals("p1 follows p2.", strings(live, "answer").get(0));
+                assertEquals("p1 follows p2.", strings(live, "answer").getFirst());
                 assertFalse(live.required("metrics").has("election.count"));
                 JsonNode replayed = json(ExitCode.OK, shell.run("replay", "p1.rec", "--json"));
                 assertTrue(strings(replayed, "answer").containsAll(strings(live, "answer")));

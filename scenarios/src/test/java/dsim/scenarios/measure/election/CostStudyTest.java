@@ -121,8 +121,8 @@ class CostStudyTest {
                 .run(("measure elections --brief " + arguments).split(" ", -1))
                 .out();
 
-        assertTrue(column(report, "messagesMax").get(0) > 20);
-        assertEquals(isMedianAbove, column(report, "messages").get(0) > 20);
+        assertTrue(column(report, "messagesMax").getFirst() > 20);
+        assertEquals(isMedianAbove, column(report, "messages").getFirst() > 20);
         assertEquals(isMedianAbove, brief.contains("can exceed"), brief);
         assertFalse(brief.contains("The count and the time"), brief);
         String answer = report.get("answer").toString();
@@ -358,7 +358,7 @@ class CostStudyTest {
         Shell.in(directory).run("new", "python", "lab").assertSays(ExitCode.OK);
 
         int messages =
-                column(study("lab/lab.yaml --sizes 8 --seeds 1..3"), "messages").get(0);
+                column(study("lab/lab.yaml --sizes 8 --seeds 1..3"), "messages").getFirst();
 
         assertTrue(7 <= messages && messages <= 8 * 9, messages + " messages");
     }

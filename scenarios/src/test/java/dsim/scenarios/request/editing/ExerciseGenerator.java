@@ -80,7 +80,7 @@ final class ExerciseGenerator {
             }
             if (!other.equals(value)) {
                 bySection
-                        .computeIfAbsent(path.split("\\W", 2)[0], section -> new ArrayList<>())
+                        .computeIfAbsent(path.split("\\W", 2)[0], _ -> new ArrayList<>())
                         .add(new Change(path, value, other));
             }
         });

@@ -49,7 +49,7 @@ class ScenarioOptionsTest {
     }
 
     private Grid grid(String nodes, String option, String value, boolean isSweep) {
-        return optionsOf(nodes).grid(List.of(new Edit.Given(option, value)), given -> isSweep);
+        return optionsOf(nodes).grid(List.of(new Edit.Given(option, value)), _ -> isSweep);
     }
 
     private Tree.Mapping changed(String nodes, String option, String value) {
@@ -97,7 +97,7 @@ class ScenarioOptionsTest {
     void variesANumberButNoListAndNoString() {
         assertEquals(
                 List.of("1", "3"),
-                grid(CHORD, "--tries", "1,3,1", true).settings().get(0).values());
+                grid(CHORD, "--tries", "1,3,1", true).settings().getFirst().values());
         assertFalse(grid(CHORD, "--ports", "7,8", true).varies());
         assertFalse(grid(UPPERCASE, "--text", "a,b", true).varies());
     }
@@ -128,7 +128,7 @@ class ScenarioOptionsTest {
 
         assertEquals(
                 List.of(names.split(" ", -1)),
-                request.valid().orThrow().groups().get(0).addresses().stream()
+                request.valid().orThrow().groups().getFirst().addresses().stream()
                         .map(Address::host)
                         .toList());
     }
@@ -153,7 +153,7 @@ class ScenarioOptionsTest {
         List<Edit.Given> options = List.of(new Edit.Given(option, value), new Edit.Given("--clock", "3:00,3:25"));
 
         Request changed =
-                new ScenarioOptions(console, lab).grid(options, given -> false).single(console);
+                new ScenarioOptions(console, lab).grid(options, _ -> false).single(console);
 
         assertEquals(Optional.of(latency), changed.tree().text("network", "latency"));
     }
@@ -175,7 +175,7 @@ class ScenarioOptionsTest {
 
     private Set<String> groupsAfter(Edit.Given option, Request request) {
         return new ScenarioOptions(console, request)
-                .grid(List.of(option), given -> false)
+                .grid(List.of(option), _ -> false)
                 .request()
                 .tree()
                 .mappingsIn("nodes")

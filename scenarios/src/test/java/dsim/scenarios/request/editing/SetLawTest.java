@@ -129,7 +129,7 @@ class SetLawTest {
         String inherited = Pattern.compile("\n  (clock\\d):")
                 .matcher(exported)
                 .results()
-                .filter(any -> change.path().matches("nodes\\.(sols|laptop)\\.(?!clock\\.offset).*"))
+                .filter(_ -> change.path().matches("nodes\\.(sols|laptop)\\.(?!clock\\.offset).*"))
                 .map(clock -> " --set " + change.toString().replaceFirst("sols|laptop", clock.group(1)))
                 .collect(Collectors.joining());
         return "exported.yaml --set " + change + inherited;

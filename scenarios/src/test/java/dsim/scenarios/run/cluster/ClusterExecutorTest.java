@@ -53,15 +53,15 @@ class ClusterExecutorTest {
     void keepsAWorkerBusyThatJoinsWhileTasksAreRunning() {
         Cluster cluster = new Growing();
         ClusterExecutor executor = new ClusterExecutor(cluster, Path.of(""), () -> false);
-        Iterator<Cluster.Task> tasks = Collections.<Cluster.Task>nCopies(PROCESSORS, files -> new byte[1])
-                .iterator();
+        Iterator<Cluster.Task> tasks =
+                Collections.<Cluster.Task>nCopies(PROCESSORS, _ -> new byte[1]).iterator();
         List<byte[]> results = new ArrayList<>();
 
         WorkerPool.<Cluster.Task, byte[]>work(
                 executor::jobs,
                 () -> tasks.hasNext() ? Optional.of(tasks.next()) : Optional.empty(),
                 cluster::execute,
-                (task, result) -> results.add(result));
+                (_, result) -> results.add(result));
 
         assertEquals(PROCESSORS, results.size());
     }
@@ -72,11 +72,7 @@ class ClusterExecutorTest {
         String definition = "{stop: {at: 1s}, nodes: {p: {run: bully}}}";
         Throwable original = new IllegalArgumentException("inner");
         RunBatch<String> batch = RunBatch.of(
-                Scenario.parse(definition),
-                definition,
-                Optional.empty(),
-                ImmutableList.of(Seed.of(1)),
-                (scenario, events) -> {
+                Scenario.parse(definition), definition, Optional.empty(), ImmutableList.of(Seed.of(1)), (_, _) -> {
                     throw new IllegalStateException("outer", original);
                 });
 

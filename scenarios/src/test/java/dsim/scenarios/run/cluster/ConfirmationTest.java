@@ -78,7 +78,7 @@ class ConfirmationTest {
                             reading.definition().orElseThrow(),
                             ImmutableList.of(Seed.of(1)),
                             summary)
-                    .get(0)
+                    .getFirst()
                     .outcome();
         }
     }

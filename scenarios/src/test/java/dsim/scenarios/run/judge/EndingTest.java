@@ -138,7 +138,7 @@ class EndingTest {
             }
         });
 
-        assertTrue(run.verdicts().get(0).isVacuous());
+        assertTrue(run.verdicts().getFirst().isVacuous());
         assertFalse(run.warnings().toString().contains("I lead"), run.warnings().toString());
     }
 

@@ -49,7 +49,7 @@ class GapsInEvidenceTest {
                 .read()
                 .orThrow()
                 .claims()
-                .get(0);
+                .getFirst();
     }
 
     private static GapsInEvidence gapOfP1(Gap.Kind kind, WatchRule.Key fact) {
@@ -99,7 +99,7 @@ class GapsInEvidenceTest {
         ExpectationSpec claim = claim("always: {never-prints: a}");
 
         Verdict verdict = gapOfP1(kind, WatchRule.Key.LINK)
-                .afterExits(claim, verdict(true), List.of(claim), node -> Optional.empty());
+                .afterExits(claim, verdict(true), List.of(claim), _ -> Optional.empty());
 
         assertEquals(isVacuous, verdict.isVacuous());
     }

@@ -192,7 +192,7 @@ class StoryTest {
             for (TraceEvent crash : crashes) {
                 String state = RunReport.story(result).headMap(crash.timeNanos(), true).values().stream()
                         .filter(words -> words.matches(".* (leads|is master)"))
-                        .reduce("", (first, second) -> second);
+                        .reduce("", (_, second) -> second);
                 assertFalse(
                         state.matches("(.*; )?" + crash.node().host() + " (leads|is master)"),
                         "seed " + seed + ": " + state);

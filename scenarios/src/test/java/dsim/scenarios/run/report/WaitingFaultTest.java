@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dsim.actor.Address;
 import dsim.document.Status;
 import dsim.fault.FaultReport;
@@ -34,7 +33,7 @@ class WaitingFaultTest {
     }
 
     private static FaultReport.Line fault(RunResult result) {
-        return result.ledger().lines().get(0);
+        return result.ledger().lines().getFirst();
     }
 
     @Test
@@ -42,7 +41,7 @@ class WaitingFaultTest {
         for (int seed = 1; seed <= 10; seed++) {
             String setting =
                     "seed: " + seed + "\nnetwork: {latency: 1ms}\nties: " + (seed % 2 == 0 ? "keyed\n" : "canonical\n");
-            RoleChange elected = run(setting).roles().get(0);
+            RoleChange elected = run(setting).roles().getFirst();
             List<TraceEvent.Kind> kinds = new ArrayList<>();
 
             FaultReport.Line crash = fault(run(setting + "faults: [{when: has-leader, crash: trigger}]", event -> {
@@ -59,16 +58,16 @@ class WaitingFaultTest {
 
     @Test
     void bothTimelinesListTheElectionBeforeTheCrashThatWaitedForIt() {
-        RoleChange elected = run("").roles().get(0);
+        RoleChange elected = run("").roles().getFirst();
         List<String> expected =
-                List.of(elected.holders().get(0).host() + " leads", "n1, n2 and n3 crash", "no node leads");
+                List.of(elected.holders().getFirst().host() + " leads", "n1, n2 and n3 crash", "no node leads");
 
         RunResult result = run("faults: [{when: has-leader, crash: all}]\nexpect: [{finally: has-leader}]");
 
-        assertEquals(elected, result.roles().get(0));
+        assertEquals(elected, result.roles().getFirst());
         assertEquals(String.join("; ", expected), new RunStory(result).moments().get(elected.atNanos()));
-        String trail = FailureStory.in(result).get(0).toString();
-        assertTrue(trail.matches(".*" + expected.get(0) + ".* crash.*"), trail);
+        String trail = FailureStory.in(result).getFirst().toString();
+        assertTrue(trail.matches(".*" + expected.getFirst() + ".* crash.*"), trail);
     }
 
     @Test
@@ -76,7 +75,7 @@ class WaitingFaultTest {
         FaultReport.Line pause = fault(run("faults: [{at: 2s, when: has-leader, pause: trigger}]"));
 
         assertEquals(OptionalLong.of(2_000_000_000L), pause.armedAtNanos());
-        assertEquals(run("").roles().get(0).holders(), pause.nodes());
+        assertEquals(run("").roles().getFirst().holders(), pause.nodes());
     }
 
     @Test
@@ -98,7 +97,7 @@ class WaitingFaultTest {
         assertEquals(Status.FAIL, late.outcome());
         assertEquals(
                 fault(late).armedAtNanos().orElseThrow() + 2_001_000_000L,
-                late.verdicts().get(0).atNanos());
+                late.verdicts().getFirst().atNanos());
     }
 
     @Test
@@ -113,12 +112,12 @@ class WaitingFaultTest {
     void theNarrationNamesTheNodesThatAPartitionHasHit() {
         Scenario scenario =
                 Scenario.parse(RAFT + "faults: [{when: has-leader, for: 2s, partition: {blocks: [leader, all]}}]");
-        String leader = run("").roles().get(0).holders().get(0).host();
+        String leader = run("").roles().getFirst().holders().getFirst().host();
         List<String> others = new ArrayList<>(List.of("n1", "n2", "n3"));
         others.remove(leader);
         List<String> sentences = new ArrayList<>();
 
-        ScenarioRun.of(scenario, new Narration(scenario, (nanos, sentence, details) -> sentences.add(sentence)));
+        ScenarioRun.of(scenario, new Narration(scenario, (_, sentence, _) -> sentences.add(sentence)));
 
         String blocks = leader + " | " + String.join(" and ", others);
         assertEquals(2, sentences.stream().filter(each -> each.endsWith(blocks)).count(), "its beginning and its end");
@@ -128,10 +127,10 @@ class WaitingFaultTest {
     void aNodeBelongsToTheFirstBlockThatNamesIt() {
         RunResult result = run("faults: [{when: has-leader, partition: {blocks: [leader, all]}}]");
 
-        ImmutableList<Address> first = result.roles().get(0).holders();
+        ImmutableList<Address> first = result.roles().getFirst().holders();
         assertEquals(first, fault(result).parts().get(0));
         assertEquals(2, fault(result).parts().get(1).size());
-        assertNotEquals(first, Iterables.getLast(result.roles()).holders());
+        assertNotEquals(first, result.roles().getLast().holders());
     }
 
     @Test
@@ -145,7 +144,8 @@ class WaitingFaultTest {
             assertEquals(Status.PASS, calm.outcome());
             assertEquals(Status.FAIL, hit.outcome());
             assertEquals(
-                    OptionalLong.of(calm.roles().get(0).atNanos()), fault(hit).armedAtNanos());
+                    OptionalLong.of(calm.roles().getFirst().atNanos()),
+                    fault(hit).armedAtNanos());
         }
     }
 

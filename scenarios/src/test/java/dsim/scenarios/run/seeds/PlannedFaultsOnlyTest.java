@@ -134,7 +134,7 @@ class PlannedFaultsOnlyTest {
 
         for (String option : List.of("--set chaos=", "--html m.html")) {
             Map<?, ?> report = json(1, "grade s.yaml ann --seeds 1..8 --no-variations " + option);
-            Map<?, ?> row = (Map<?, ?>) ((List<?>) Objects.requireNonNull(report.get("students"))).get(0);
+            Map<?, ?> row = (Map<?, ?>) ((List<?>) Objects.requireNonNull(report.get("students"))).getFirst();
             marks.add(Stream.of("points", "failedSeeds", "firstSeed")
                     .map(field -> String.valueOf(row.get(field)))
                     .toList());

@@ -93,7 +93,7 @@ class VerdictLawsTest {
     /** For each seed, the verdict of the deadline, and what the verdict rests on. */
     private static List<String> verdicts(String yaml) {
         return runs(yaml).stream()
-                .map(run -> run.verdicts().get(0))
+                .map(run -> run.verdicts().getFirst())
                 .map(verdict -> verdict.isVacuous() ? "vacuous " + verdict.judged() : verdict.holds() ? "pass" : "fail")
                 .toList();
     }
@@ -101,7 +101,7 @@ class VerdictLawsTest {
     /** Shortens the deadline of 10 s, so that about half of the seeds miss it. */
     private static String withMedianDeadline(String yaml) {
         List<Duration> needed = runs(yaml).stream()
-                .flatMap(run -> run.verdicts().get(0).worstCase().stream())
+                .flatMap(run -> run.verdicts().getFirst().worstCase().stream())
                 .sorted()
                 .toList();
         return yaml.replace(

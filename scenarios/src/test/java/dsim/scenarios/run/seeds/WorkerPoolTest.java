@@ -24,11 +24,11 @@ class WorkerPoolTest {
         WorkerPool.work(
                 () -> running.getCount() == 9 ? 1 : 9,
                 () -> Optional.of(begun.incrementAndGet()).filter(task -> task <= 9),
-                task -> {
+                _ -> {
                     running.countDown();
                     return Uninterruptibles.awaitUninterruptibly(running, Duration.ofMinutes(2));
                 },
-                (task, result) -> ranTogether.add(result));
+                (_, result) -> ranTogether.add(result));
 
         assertEquals(Collections.nCopies(9, true), ranTogether);
     }

@@ -31,7 +31,7 @@ final class ForgetfulLock implements Actor<ForgetfulLock.Message, ForgetfulLock.
 
     static final Algorithm<?, ?, ?> ALGORITHM = Algorithm.named("lock", Config.class, Message.class, ForgetfulLock::new)
             .summary("a lock")
-            .check("mutual-exclusion", "one holder", run -> Property.mutualExclusion())
+            .check("mutual-exclusion", "one holder", _ -> Property.mutualExclusion())
             .build();
 
     private final GroupContext<Config> group;

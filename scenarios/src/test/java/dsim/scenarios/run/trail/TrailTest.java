@@ -183,7 +183,8 @@ class TrailTest {
             expect: [{finally: everyone-heard}]
             """);
 
-        List<String> words = Words.of(ScenarioRun.of(scenario).verdicts().get(0).explanation());
+        List<String> words =
+                Words.of(ScenarioRun.of(scenario).verdicts().getFirst().explanation());
 
         assertTrue(words.contains("peer3") && !words.contains("peer2"), words.toString());
     }

@@ -39,7 +39,7 @@ class DrawnRunTest {
                 .orThrow());
 
         assertEquals(Optional.of(9_000_000_000L), run.diagram().scene().get("onset"));
-        assertEquals(run.diagram(), run.report().document().sections().get(0));
+        assertEquals(run.diagram(), run.report().document().sections().getFirst());
     }
 
     private static DrawnRun drawn(String yaml) {
@@ -87,10 +87,10 @@ class DrawnRunTest {
 
         Series clients = Iterables.getOnlyElement(Iterables.filter(run.result().sections(), Chart.class))
                 .series()
-                .get(0);
+                .getFirst();
 
-        assertEquals(100, Iterables.getLast(clients.y().asList()));
-        assertEquals(26.8, Iterables.getLast(clients.x().asList()), 0.2);
+        assertEquals(100, clients.y().asList().getLast());
+        assertEquals(26.8, clients.x().asList().getLast(), 0.2);
     }
 
     @Test

@@ -71,7 +71,7 @@ class ElectionSketchesTest {
             events.clear();
             ScenarioRun.of(scenario, recorder, new Log());
             for (List<Object> step : recorder.appearances.steps.json()) {
-                if (step.get(step.size() - 1) instanceof Map<?, ?> sketch) {
+                if (step.getLast() instanceof Map<?, ?> sketch) {
                     check((Long) step.get(0), (String) step.get(2), sketch, order.equals("largest") ? 1 : -1);
                 }
             }
@@ -84,7 +84,7 @@ class ElectionSketchesTest {
         List<TraceEvent> past =
                 events.stream().filter(event -> event.timeNanos() <= nanos).toList();
         List<?> rows = (List<?>) ((Map<?, ?>) sketch.get("table")).get("rows");
-        String marked = cell(rows.get((Integer) ((List<?>) sketch.get("marked")).get(0)), 0);
+        String marked = cell(rows.get((Integer) ((List<?>) sketch.get("marked")).getFirst()), 0);
         boolean wins = caption.contains(" wins");
         seen.add(wins ? "wins" : "gives way");
         assertEquals(wins ? 0 : direction, Integer.signum(marked.compareTo(node)), caption);

@@ -56,12 +56,12 @@ class FilmTest {
     private List<Shown> sketches(String wordOfTitle) {
         List<Shown> sketches = new ArrayList<>();
         for (List<Object> step : recorder.appearances.steps.json()) {
-            if (step.get(step.size() - 1) instanceof Map<?, ?> sketch
+            if (step.getLast() instanceof Map<?, ?> sketch
                     && sketch.get("table") instanceof Map<?, ?> table
                     && String.valueOf(table.get("title")).contains(wordOfTitle)
                     && table.get("rows") instanceof List<?> rows) {
                 sketches.add(new Shown(
-                        (Long) step.get(0),
+                        (Long) step.getFirst(),
                         rows.stream().<List<?>>map(row -> (List<?>) row).toList()));
             }
         }
@@ -86,17 +86,16 @@ class FilmTest {
                 """.formatted(protocol, latency, params));
 
         assertEquals(1, sketches("way").size());
-        Shown way = sketches("way").get(0);
-        Object origin = way.rows().get(0).get(0);
+        Shown way = sketches("way").getFirst();
+        Object origin = way.rows().getFirst().getFirst();
         Map<Object, List<TraceEvent>> copies = new LinkedHashMap<>();
         for (TraceEvent event : events) {
             if (event.subject() instanceof GossipCopy copy && event.timeNanos() <= way.atNanos()) {
-                copies.computeIfAbsent(copy.original(), first -> new ArrayList<>())
-                        .add(event);
+                copies.computeIfAbsent(copy.original(), _ -> new ArrayList<>()).add(event);
             }
         }
         List<TraceEvent> arrivals = copies.values().stream()
-                .filter(message -> message.get(0).node().host().equals(origin))
+                .filter(message -> message.getFirst().node().host().equals(origin))
                 .limit(1)
                 .flatMap(List::stream)
                 .filter(event -> event.kind() == Kind.DELIVER)

@@ -77,7 +77,7 @@ class PictureIT {
     }
 
     private Optional<MatchResult> last(JsonNode picture, JsonNode node, String regex) {
-        return events(picture, node, regex).stream().reduce((first, second) -> second);
+        return events(picture, node, regex).stream().reduce((_, second) -> second);
     }
 
     private static List<String> texts(JsonNode array) {
@@ -109,7 +109,7 @@ class PictureIT {
             String highestRunning = picture.get("nodes")
                     .valueStream()
                     .filter(node -> node.get("outage").asString().isEmpty())
-                    .reduce((lower, higher) -> higher)
+                    .reduce((_, higher) -> higher)
                     .orElseThrow()
                     .get("name")
                     .asString();
@@ -425,7 +425,7 @@ class PictureIT {
                             event.get("at").asLong() <= picture.get("nanos").asLong())
                     .map(event -> event.path("subject").asString(""))
                     .filter(subject -> subject.startsWith("CycleFound"))
-                    .reduce("none", (first, second) -> second);
+                    .reduce("none", (_, second) -> second);
             JsonNode marks = picture.get("marks");
             List<String> route = marks.findValue("path")
                     .valueStream()

@@ -71,12 +71,12 @@ final class BlockInventory {
     private Optional<Hash256> unknownEnd(List<Hash256> list, Hash256 tip) {
         while (!list.isEmpty() && list.size() != Inv.BLOCKS_LIMIT) {
             int last = list.size() - 1;
-            Hash256 first = list.get(0);
+            Hash256 first = list.getFirst();
             Hash256 end = list.get(last);
             if (!previous.containsKey(first)) {
                 return Optional.of(first);
             } else if (!tip.equals(previous.get(first))) {
-                list.remove(0);
+                list.removeFirst();
             } else if (last == 0) {
                 return Optional.empty();
             } else if (!previous.containsKey(end)) {

@@ -177,7 +177,7 @@ final class FetchBlock implements PeerTask {
             onNoHeaders(isLate);
             return;
         } else if (headers.size() <= Headers.ANNOUNCED_MAX
-                && !headers.get(0).previous().equals(chain.tip())) {
+                && !headers.getFirst().previous().equals(chain.tip())) {
             return; // an announcement of new blocks, not the answer
         }
         for (BlockHeader header : headers) {

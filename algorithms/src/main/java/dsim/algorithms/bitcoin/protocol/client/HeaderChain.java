@@ -144,7 +144,7 @@ final class HeaderChain {
      * few.
      */
     static Target retargeted(Target last, long seconds, Target easiest) {
-        long took = Math.max(PERIOD_SECONDS / DAMPING, Math.min(PERIOD_SECONDS * DAMPING, seconds));
+        long took = Math.clamp(seconds, PERIOD_SECONDS / DAMPING, PERIOD_SECONDS * DAMPING);
         BigInteger required =
                 last.toNumber().multiply(BigInteger.valueOf(took)).divide(BigInteger.valueOf(PERIOD_SECONDS));
         return Target.of(required.min(easiest.toNumber()));

@@ -35,7 +35,7 @@ final class SpentOutputs {
     }
 
     private void want(OutPoint spent) {
-        if (missing.computeIfAbsent(spent.txid(), txid -> new LinkedHashSet<>()).add(spent.index())) {
+        if (missing.computeIfAbsent(spent.txid(), _ -> new LinkedHashSet<>()).add(spent.index())) {
             wanted++;
         }
     }

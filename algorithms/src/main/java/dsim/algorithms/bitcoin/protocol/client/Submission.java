@@ -60,7 +60,7 @@ public record Submission(
         Tampering tampering = Tampering.of(block, Redirection.of(block, tx, output, Payee.parse(to, network)));
         BlockHeader last = tampering.last().block().header();
         if (network.hasTrivialWork() && shown.contains(Step.MINED) && !last.hasProofOfWork()) {
-            Miner.Result mined = Miner.mine(last, TRIES_MAX, tries -> true);
+            Miner.Result mined = Miner.mine(last, TRIES_MAX, _ -> true);
             tampering = mined.header().map(tampering::withMined).orElse(tampering);
         }
         Tampering complete = tampering;

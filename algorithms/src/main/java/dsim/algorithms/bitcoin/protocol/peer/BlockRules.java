@@ -77,7 +77,7 @@ final class BlockRules {
         for (Rule rule : rules) {
             ImmutableList<Reason> reasons = validation.finding(rule).reasons();
             if (!reasons.isEmpty()) {
-                Reason reason = reasons.get(0);
+                Reason reason = reasons.getFirst();
                 return Optional.of(new Verdict.Rejected(
                         Objects.requireNonNull(MISBEHAVIORS.get(rule)), reason.rejectName(), reason.evidence()));
             }

@@ -70,7 +70,7 @@ final class BlockServer {
         }
         if (!items.isEmpty()) {
             session.send(new Inv(ImmutableList.copyOf(items)));
-            session.lastListed = Optional.of(items.get(items.size() - 1).hash());
+            session.lastListed = Optional.of(items.getLast().hash());
         }
     }
 

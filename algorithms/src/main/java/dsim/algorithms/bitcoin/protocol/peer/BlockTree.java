@@ -1,7 +1,6 @@
 package dsim.algorithms.bitcoin.protocol.peer;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
 import dsim.algorithms.bitcoin.chain.BitcoinNetwork;
 import dsim.algorithms.bitcoin.chain.Block;
 import dsim.algorithms.bitcoin.chain.Hash256;
@@ -111,7 +110,7 @@ final class BlockTree {
             count++;
             step = count < SINGLE_STEPS ? 1 : 2 * step;
         }
-        return locator.add(best.get(0)).build();
+        return locator.add(best.getFirst()).build();
     }
 
     /** Validates a block and stores it if it is acceptable. */
@@ -214,18 +213,18 @@ final class BlockTree {
         if (!abandoned.isEmpty()) {
             coins = Optional.empty();
         }
-        for (Hash256 next : Lists.reverse(branch)) {
+        for (Hash256 next : branch.reversed()) {
             Optional<Verdict.Rejected> error = validates ? connect(next) : Optional.empty();
             if (error.isPresent()) {
                 discard(branch.subList(0, branch.indexOf(next) + 1));
                 best.subList(fork + 1, best.size()).clear();
                 best.addAll(abandoned);
-                coins = abandoned.isEmpty() && next.equals(branch.get(branch.size() - 1)) ? coins : Optional.empty();
+                coins = abandoned.isEmpty() && next.equals(branch.getLast()) ? coins : Optional.empty();
                 return error.get();
             }
             best.add(next);
         }
-        return new Verdict.Best(abandoned.size(), ImmutableList.copyOf(Lists.reverse(branch)));
+        return new Verdict.Best(abandoned.size(), ImmutableList.copyOf(branch.reversed()));
     }
 
     private Optional<Verdict.Rejected> connect(Hash256 hash) {

@@ -30,13 +30,9 @@ final class MinedBlocks {
 
     /** Mines the blocks of a chain again, and adds blocks up to a height. The added blocks contain only a coinbase. */
     static ImmutableList<Block> extend(ImmutableList<Block> chain, int heightMax) {
-        Script payee = chain.get(chain.size() - 1)
-                .transactions()
-                .get(0)
-                .outputs()
-                .get(0)
-                .script();
-        Block last = chain.get(0);
+        Script payee =
+                chain.getLast().transactions().getFirst().outputs().getFirst().script();
+        Block last = chain.getFirst();
         ImmutableList.Builder<Block> blocks = ImmutableList.<Block>builder().add(last);
         for (int height = 1; height <= heightMax; height++) {
             Block draft = height < chain.size() ? chain.get(height) : after(last.header(), coinbase(height, payee));

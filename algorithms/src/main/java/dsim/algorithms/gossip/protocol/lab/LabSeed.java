@@ -235,11 +235,11 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
             missingVotes.put(request, seeds.size() / 2);
             voters.forEach(seed -> context.send(seed, new ProposedDeath(VOTING, request, dead, context.self())));
         }
-        degrees.computeIfPresent(report.sender(), (reporter, degree) -> Math.max(0, degree - 1));
+        degrees.computeIfPresent(report.sender(), (_, degree) -> Math.max(0, degree - 1));
     }
 
     private void onDeathVote(DeathVote vote) {
-        Integer missing = missingVotes.computeIfPresent(vote.request(), (request, votes) -> votes - 1);
+        Integer missing = missingVotes.computeIfPresent(vote.request(), (_, votes) -> votes - 1);
         if (missing != null && missing <= 0) {
             missingVotes.remove(vote.request());
             voters.forEach(seed -> context.send(seed, new ConfirmedDeath(VOTING, vote.peer())));
@@ -256,7 +256,7 @@ public final class LabSeed implements Actor<LabMessage, LabSeed.Timer> {
     }
 
     private void onNewLink(Address from, NewLink report) {
-        Integer degree = degrees.computeIfPresent(report.reachablePeer(from), (peer, links) -> links + 1);
+        Integer degree = degrees.computeIfPresent(report.reachablePeer(from), (_, links) -> links + 1);
         context.send(from, new LinkCounted(report.form().reply(), degree == null ? 0 : degree));
         context.close(from);
     }

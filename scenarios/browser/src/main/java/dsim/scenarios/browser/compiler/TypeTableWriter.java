@@ -105,7 +105,7 @@ final class TypeTableWriter {
     private static Optional<Class<?>> load(String name, ClassLoader loader) {
         try {
             return Optional.of(Class.forName(name.replace('/', '.'), false, loader));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return Optional.empty();
         }
     }
@@ -145,7 +145,7 @@ final class TypeTableWriter {
         try {
             use.accept(type);
             return true;
-        } catch (IllegalArgumentException | LinkageError e) {
+        } catch (IllegalArgumentException | LinkageError _) {
             return false;
         }
     }
@@ -159,7 +159,7 @@ final class TypeTableWriter {
     }
 
     private int add(Class<?> type) {
-        return indexes.computeIfAbsent(type, any -> {
+        return indexes.computeIfAbsent(type, _ -> {
             types.add(type);
             return types.size() - 1;
         });
@@ -392,7 +392,7 @@ final class TypeTableWriter {
             }
             code.loadArg(1);
             code.invokeStatic(Type.getType(type), Method.getMethod(parse));
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             fail(code);
         }
     }

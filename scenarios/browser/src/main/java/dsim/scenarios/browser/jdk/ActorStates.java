@@ -99,7 +99,7 @@ public final class ActorStates implements TraceSink {
             }
             ImmutableMap<String, String> fields = fields(value, depth);
             if (fields.size() <= 1) {
-                return fields.isEmpty() ? CONSTANT : fields.values().asList().get(0);
+                return fields.isEmpty() ? CONSTANT : fields.values().asList().getFirst();
             }
             return list(fields.entrySet().stream().map(field -> field.getKey() + " " + field.getValue()), depth);
         }
