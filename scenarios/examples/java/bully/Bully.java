@@ -41,7 +41,7 @@ public final class Bully {
                 try (Socket peer = server.accept()) {
                     Message message = (Message) new ObjectInputStream(peer.getInputStream()).readObject();
                     worker.execute(() -> onMessage(message));
-                } catch (IOException e) {
+                } catch (IOException _) {
                     // the sender has crashed
                 }
             }
@@ -101,7 +101,7 @@ public final class Bully {
     private void follow(int member) {
         if (leader != member) {
             leader = member;
-            System.out.println("Leader is " + leader);
+            IO.println("Leader is " + leader);
         }
     }
 
@@ -117,7 +117,7 @@ public final class Bully {
                 ObjectOutputStream out = new ObjectOutputStream(socket.getOutputStream())) {
             out.writeObject(new Message(type, id));
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -7,7 +7,7 @@ nodes:
   n:
     java: >-
       -Did={name} -Dmembers=n1,n2,n3 -Dhosts=n1[7800],n2[7800],n3[7800] -Dkeys=1
-      -cp target/classes:target/lib/* app.Member
+      -cp target/classes:target/lib/* Member
     count: 3
     host: "{name}"
     start: {at: 0s, every: 1500ms}

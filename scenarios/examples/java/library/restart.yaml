@@ -2,7 +2,7 @@ question: Does the map keep its acknowledged writes if all members stop, and a m
 stop: {at: 20s}
 nodes:
   n:
-    java: -Did={name} -cp target/classes:target/lib/* app.Member
+    java: -Did={name} -cp target/classes:target/lib/* Member
     count: 5
     host: "{name}"
     start: {at: 0s, every: 3s}

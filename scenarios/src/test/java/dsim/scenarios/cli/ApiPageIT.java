@@ -28,7 +28,7 @@ class ApiPageIT {
 
     @Test
     void playsTheSameRallyInBothWorlds() throws Exception {
-        String player = source(Path.of("../README.md"), "public record Player");
+        String player = source(Path.of("../README.md"), "record Player");
         List<String> rally = List.of("Ball[hits=1]", "Ball[hits=2]", "Ball[hits=3]");
 
         String simulated = run(player, "simulated");
@@ -49,7 +49,7 @@ class ApiPageIT {
 
     @Test
     void checksTheAnswerOfTheActor() throws Exception {
-        String right = source("PingPong");
+        String right = source("class Peer");
 
         assertEquals("pass", run(right, ""));
         assertEquals("fail", run(right.replace("new Pong(ping.number())", "new Pong(-1)"), ""));
@@ -61,7 +61,7 @@ class ApiPageIT {
                 .run("export", "ring", "--format", "scenario", "--out", "ring.yaml")
                 .assertSays(0);
 
-        assertEquals("16.0", run(source("CountMessages"), "ring.yaml"));
+        assertEquals("16.0", run(source("election.messages"), "ring.yaml"));
     }
 
     @Test
@@ -73,12 +73,13 @@ class ApiPageIT {
                         .flatMap(k -> Collections.nCopies(Math.round(100_000f / (k * k * k)), k.toString()).stream())
                         .toList());
 
-        assertEquals(3, Double.parseDouble(run(source("FitAlpha"), "degrees.txt")), 0.01);
+        assertEquals(3, Double.parseDouble(run(source("PowerLawFit.of"), "degrees.txt")), 0.01);
     }
 
     @Test
     void asksItsOwnServer() throws Exception {
-        String patient = source("AskServer").replace("address, ", "address, \"--answer-within\", \"5min\", ");
+        String patient =
+                source("ToolProvider.findFirst").replace("address, ", "address, \"--answer-within\", \"5min\", ");
 
         String report = run(patient, "");
 
@@ -93,7 +94,7 @@ class ApiPageIT {
         Shell.in(directory)
                 .run("export", "gossip", "--format", "scenario", "--out", "gossip.yaml")
                 .assertSays(0);
-        String program = source("Overlays").replace("class Overlays {", """
+        String program = source("class Overlays").replace("class Overlays {", """
             class Overlays {
                 public static void main(String[] args) throws Exception {
                     String text = java.nio.file.Files.readString(java.nio.file.Path.of(args[0]))
@@ -106,14 +107,14 @@ class ApiPageIT {
         assertEquals("200 true", run(program, "gossip.yaml"));
     }
 
-    private static String source(String name) throws IOException {
-        return source(Path.of("docs/api.md"), "public class " + name);
+    private static String source(String part) throws IOException {
+        return source(Path.of("docs/api.md"), part);
     }
 
-    private static String source(Path page, String declaration) throws IOException {
+    private static String source(Path page, String part) throws IOException {
         return Page.read(page).blocks().stream()
                 .map(Page.Block::text)
-                .filter(text -> text.contains(declaration))
+                .filter(text -> text.contains(part))
                 .findFirst()
                 .orElseThrow();
     }

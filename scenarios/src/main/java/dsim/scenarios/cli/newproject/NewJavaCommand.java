@@ -24,7 +24,7 @@ public final class NewJavaCommand implements Callable<Integer> {
             "pom.xml",
             "restart.yaml",
             "isolate.yaml",
-            "src/main/java/app/Member.java",
+            "src/main/java/Member.java",
             "src/main/resources/members.xml",
             "src/test/java/app/MapTest.java");
 
