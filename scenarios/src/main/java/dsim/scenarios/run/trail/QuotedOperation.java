@@ -104,7 +104,8 @@ record QuotedOperation(TraceEvent begin, Optional<TraceEvent> end) {
             case Operation.CompareAndSet cas ->
                 "writes " + assignment(cas.key()) + " if it finds " + shown(cas.expected());
             case Operation.Remove remove -> "removes " + (remove.key().isEmpty() ? "the value" : remove.key());
-            case Operation.Done _, Operation.Failed _ -> throw new AssertionError("begins no operation: " + begin);
+            case Operation.Done _, Operation.Failed _ ->
+                throw new AssertionError("begins no operation: " + begin.subject());
         };
     }
 
