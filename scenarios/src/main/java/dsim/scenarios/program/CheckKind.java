@@ -15,7 +15,7 @@ import java.util.Optional;
 public interface CheckKind extends Gap.Reader {
 
     /** The kind of an algorithm's checks. They see all events, so no gap concerns them. */
-    CheckKind OF_ALGORITHM = gap -> false;
+    CheckKind OF_ALGORITHM = _ -> false;
 
     static CheckKind of(Check<?> check) {
         return check.definition().condition() instanceof CheckKind kind ? kind : OF_ALGORITHM;

@@ -104,7 +104,7 @@ public record Checker<C>(String folder, String file, ImmutableMap<String, String
 
     @Override
     public Condition apply(Deployment<C> run, SharedAggregates shared) {
-        return Condition.until(event -> Optional.empty(), () -> "it was not called, since the run ended early")
+        return Condition.until(_ -> Optional.empty(), () -> "it was not called, since the run ended early")
                 .onStateChanges();
     }
 }

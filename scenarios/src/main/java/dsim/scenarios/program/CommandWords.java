@@ -17,8 +17,8 @@ final class CommandWords {
     /** Removes the words {@code NAME=VALUE} from the beginning, and returns them. */
     static ImmutableMap<String, String> takeVariables(List<String> words) {
         ImmutableMap.Builder<String, String> environment = ImmutableMap.builder();
-        while (!words.isEmpty() && VARIABLE.matcher(words.get(0)).matches()) {
-            String variable = words.remove(0);
+        while (!words.isEmpty() && VARIABLE.matcher(words.getFirst()).matches()) {
+            String variable = words.removeFirst();
             environment.put(
                     variable.substring(0, variable.indexOf('=')), variable.substring(variable.indexOf('=') + 1));
         }

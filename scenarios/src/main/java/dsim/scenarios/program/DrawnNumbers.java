@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import dsim.random.Rng;
 import dsim.random.Seed;
 import dsim.random.StreamKey;
@@ -44,8 +43,8 @@ public final class DrawnNumbers {
         return new Template(PLACEHOLDER.matcher(command.text()).replaceAll(found -> {
             List<String> ranges = Splitter.on('|').splitToList(found.group(2));
             List<String> ends = Splitter.on("..").splitToList(ranges.get((number - 1) % ranges.size()));
-            long low = Long.parseLong(ends.get(0));
-            long high = Long.parseLong(Iterables.getLast(ends));
+            long low = Long.parseLong(ends.getFirst());
+            long high = Long.parseLong(ends.getLast());
             checkArgument(low <= high, "a range of %s is reversed: write %s..%s", found.group(), high, low);
             StreamKey key = StreamKey.of(seed, "placeholder").with(node).with(found.group(1));
             return String.valueOf(new Rng(key).between(low, high));

@@ -72,7 +72,7 @@ final class Expression {
     private List<IntFunction<String>> search(String text, boolean isWhole, int most) {
         try {
             return backtrack(new Metered(text, READS_PER_CHARACTER * (text.length() + 1)), isWhole, most);
-        } catch (OutOfBudget | StackOverflowError first) {
+        } catch (OutOfBudget | StackOverflowError _) {
             if (linear.get().isEmpty()) {
                 return lastResort(text, isWhole, most);
             }
@@ -126,7 +126,7 @@ final class Expression {
         }
         try {
             return Optional.of(com.google.re2j.Pattern.compile(pattern.pattern()));
-        } catch (com.google.re2j.PatternSyntaxException e) {
+        } catch (com.google.re2j.PatternSyntaxException _) {
             return Optional.empty();
         }
     }

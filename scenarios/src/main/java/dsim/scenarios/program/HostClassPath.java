@@ -47,7 +47,7 @@ public final class HostClassPath {
         }
         try (ZipFile jar = new ZipFile(entry)) {
             return jar.getEntry(file) != null;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // as for Java, an entry that does not exist is no error
         }
     }

@@ -104,7 +104,7 @@ public record JavaCommand(
         checkArgument(
                 !words.isEmpty(),
                 "expected a source file or a class, such as 'Server.java 5000' or '-cp lib.jar:src Server'");
-        return words.remove(0);
+        return words.removeFirst();
     }
 
     private static Kind kindOf(String word) {

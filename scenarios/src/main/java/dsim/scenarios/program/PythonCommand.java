@@ -22,11 +22,11 @@ public record PythonCommand(
     public static PythonCommand parse(String line) {
         List<String> words = CommandWords.split(line);
         ImmutableMap<String, String> environment = CommandWords.takeVariables(words);
-        while (!words.isEmpty() && words.get(0).matches("-[uB]+")) {
-            words.remove(0); // a node's output is never buffered, and it writes no compiled files
+        while (!words.isEmpty() && words.getFirst().matches("-[uB]+")) {
+            words.removeFirst(); // a node's output is never buffered, and it writes no compiled files
         }
-        String first = words.isEmpty() ? "" : words.remove(0);
-        String module = first.matches("-[uB]*m") && !words.isEmpty() ? words.remove(0) : "";
+        String first = words.isEmpty() ? "" : words.removeFirst();
+        String module = first.matches("-[uB]*m") && !words.isEmpty() ? words.removeFirst() : "";
         if (module.isEmpty() && first.startsWith("-") && !first.equals("-m")) {
             throw new IllegalArgumentException("the option '" + first + "' is not supported; there are -m, -u and -B");
         } else if (module.isEmpty() && first.matches("|-m|python[0-9.]*")) {

@@ -40,12 +40,12 @@ public final class LiveRunReplay {
         this.file = file;
         this.clock = new ObserverClock(realNanos);
         this.observer = RecordedMode.of(file.workspace(), file.header())
-                .map(mode -> mode.observer(clock).orElse(event -> {}));
+                .map(mode -> mode.observer(clock).orElse(_ -> {}));
     }
 
     /** The sentences that the live command has printed about its events. */
     public LiveSentences sentences() {
-        return new LiveSentences(file.header().plan(), observer.orElse(event -> {}));
+        return new LiveSentences(file.header().plan(), observer.orElse(_ -> {}));
     }
 
     public ReplayedRecording run(List<TraceSink> listeners) throws BrokenRecordException, IOException {

@@ -62,7 +62,7 @@ public record RecordedMode<C extends Record, O extends Record>(
             return new Parameters(schema.parameters())
                     .read(given, Scope.ofCommandLine(new Diagnostics()))
                     .map(values -> mode.observer(new LiveRequest<>(config, schema.make(values), clock)));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty(); // the steps can be verified without it
         }
     }

@@ -112,7 +112,7 @@ public record SimulatedRunReplay(Workspace workspace, Path given, Verification v
     private Optional<List<Edit>> edits() {
         try {
             return verification.run().stored().history().map(EditHistory::edits);
-        } catch (BrokenRecordException e) {
+        } catch (BrokenRecordException _) {
             return Optional.empty();
         }
     }

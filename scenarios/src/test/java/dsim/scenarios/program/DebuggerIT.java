@@ -126,7 +126,7 @@ class DebuggerIT {
                 if (event instanceof ClassPrepareEvent loaded) {
                     jvm.eventRequestManager()
                             .createBreakpointRequest(
-                                    loaded.referenceType().locationsOfLine(3).get(0))
+                                    loaded.referenceType().locationsOfLine(3).getFirst())
                             .enable();
                 } else if (event instanceof BreakpointEvent hit) {
                     StackFrame frame = hit.thread().frame(0);

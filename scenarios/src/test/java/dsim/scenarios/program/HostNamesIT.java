@@ -114,7 +114,7 @@ class HostNamesIT {
                             .takeWhile(line -> !line.isEmpty())
                             .toList();
 
-                    assertTrue(request.get(0).startsWith("GET /announce?"), request::toString);
+                    assertTrue(request.getFirst().startsWith("GET /announce?"), request::toString);
                     assertTrue(request.contains("Host: " + host), request::toString);
                 }
             }

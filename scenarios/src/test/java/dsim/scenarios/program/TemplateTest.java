@@ -18,6 +18,6 @@ class TemplateTest {
             {"n": 1} {} {7}        | {"n": 1} {} {7}
             """)
     void fillsPlaceholdersAndKeepsOtherBraces(String text, String expanded) {
-        assertEquals(expanded, new Template(text).expand("p3", 3, 7, node -> 80));
+        assertEquals(expanded, new Template(text).expand("p3", 3, 7, _ -> 80));
     }
 }

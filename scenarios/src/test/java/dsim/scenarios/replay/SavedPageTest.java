@@ -89,7 +89,7 @@ class SavedPageTest {
     void givesTheRunsOfItsFolderInEachLab(String scenario) throws IOException {
         Lab lab = Labs.withScenario(scenario).orElseThrow();
         write("prices.csv", "0,USD,EUR,0.9\n0,EUR,GBP,0.9\n0,GBP,USD,1.3\n");
-        Input input = lab.inputs().get(0);
+        Input input = lab.inputs().getFirst();
 
         assertLaw(scenario, "plain");
         assertLaw(scenario + " " + input.usage(), "typed");

@@ -33,7 +33,7 @@ final class ClockAverages {
     private record Spread(ClockReading ahead, ClockReading behind, long nanos) {
 
         static Spread of(List<ClockReading> times) {
-            ClockReading first = times.get(0);
+            ClockReading first = times.getFirst();
             Comparator<ClockReading> byTime = Comparator.comparingLong(time -> time.aheadOf(first));
             ClockReading ahead = Collections.max(times, byTime);
             ClockReading behind = Collections.min(times, byTime);

@@ -29,7 +29,7 @@ record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
             return ImmutableList.of();
         } else if (!deaths.hasUnlinkRule()) {
             return ImmutableList.of(Answer.of("To see who notices the crash of "
-                    + DeathWords.listed(peers(deaths.crashes(), any -> true)) + ", add " + DeathChecks.UNLINK_RULE
+                    + DeathWords.listed(peers(deaths.crashes(), _ -> true)) + ", add " + DeathChecks.UNLINK_RULE
                     + "."));
         }
         Answer problems = Emphasis.PROBLEM.of(
@@ -55,7 +55,7 @@ record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
         List<Crash> reported =
                 deaths.crashes().stream().filter(Crash::isReported).toList();
         return reported.size() > Deaths.DEATHS_TOLD
-                ? Answer.of(DeathWords.manyReported(peers(reported, any -> true)))
+                ? Answer.of(DeathWords.manyReported(peers(reported, _ -> true)))
                 : Answer.of(reported.stream().map(DeathAnswer::story).toArray(String[]::new));
     }
 
@@ -80,8 +80,8 @@ record DeathAnswer(ProgramDeaths deaths) implements PassiveObserver {
         if (all.isEmpty()) {
             return "";
         }
-        return "At " + DeathWords.time(all.get(0).report().timeNanos()) + ", "
-                + all.get(0).clause()
+        return "At " + DeathWords.time(all.getFirst().report().timeNanos()) + ", "
+                + all.getFirst().clause()
                 + (all.size() > 1 ? "; the same happened to " + Numbers.counted(all.size() - 1, "other peer") : "")
                 + ".";
     }

@@ -39,12 +39,12 @@ public final class DeathChecks {
     private static Condition allReported(ProgramDeaths deaths) {
         return Condition.reading(
                 deaths,
-                any -> due(deaths).isEmpty(),
-                any -> due(deaths)
+                _ -> due(deaths).isEmpty(),
+                _ -> due(deaths)
                         .map(crash -> crash.peer + " has been down since " + DeathWords.time(crash.atNanos)
                                 + ", and no neighbour has reported it")
                         .orElseGet(() -> summary(deaths)),
-                any -> due(deaths).map(crash -> Group.address(crash.peer)));
+                _ -> due(deaths).map(crash -> Group.address(crash.peer)));
     }
 
     private static Optional<Crash> due(ProgramDeaths deaths) {
@@ -70,11 +70,9 @@ public final class DeathChecks {
                 () -> deaths.falseDeaths().stream().findFirst();
         Condition condition = Condition.reading(
                         deaths,
-                        any -> first.get().isEmpty(),
-                        any -> first.get()
-                                .map(FalseDeath::clause)
-                                .orElse(DeathWords.noFalseDeath(deaths.linkedPeers())),
-                        any -> first.get().map(death -> death.report().node()))
+                        _ -> first.get().isEmpty(),
+                        _ -> first.get().map(FalseDeath::clause).orElse(DeathWords.noFalseDeath(deaths.linkedPeers())),
+                        _ -> first.get().map(death -> death.report().node()))
                 .involving(() -> first.get().map(death -> Group.address(death.peer())).stream()
                         .toList())
                 .quoting(() -> first.get().map(FalseDeath::report).stream().toList())
@@ -89,9 +87,9 @@ public final class DeathChecks {
                 ? condition
                 : Condition.reading(
                                 deaths,
-                                any -> true,
-                                any -> "no rule with 'unlink' says which line reports a dead peer",
-                                any -> Optional.empty())
+                                _ -> true,
+                                _ -> "no rule with 'unlink' says which line reports a dead peer",
+                                _ -> Optional.empty())
                         .judging("report", () -> 0)
                         .advising("Add " + UNLINK_RULE);
     }

@@ -78,7 +78,9 @@ record Finding(Status status, long cases, String explanation, String advice, Imm
 
             @Override
             public Address node() {
-                return facts().isEmpty() ? TraceEvent.noNode() : facts().get(0).node();
+                return facts().isEmpty()
+                        ? TraceEvent.noNode()
+                        : facts().getFirst().node();
             }
         };
     }

@@ -43,7 +43,7 @@ final class LateReleases implements DelegatingCondition {
             judge(event);
             return;
         }
-        TraceEvent interruption = waiting.get(0);
+        TraceEvent interruption = waiting.getFirst();
         if (event.timeNanos() > interruption.timeNanos() + WAIT_NANOS
                 || event.subject() instanceof ProgramObservation.Waiting) {
             resume();

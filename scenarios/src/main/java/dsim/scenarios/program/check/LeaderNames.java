@@ -70,7 +70,7 @@ final class LeaderNames {
     /** Notes that a follower has begun to use a name, while these other nodes lead, the newest last. */
     void onSwitch(String name, List<Address> leaders) {
         if (!leaders.isEmpty()) {
-            possibleOwners.put(name, Iterables.getLast(leaders));
+            possibleOwners.put(name, leaders.getLast());
         } else if (!lostLeaders.containsKey(name)) {
             ofNextLeader.add(name);
         }
@@ -83,7 +83,7 @@ final class LeaderNames {
         }
         if (leaders.size() == 1 && nanos > 0) {
             Map<String, Long> times =
-                    timeOfUse.computeIfAbsent(Iterables.getOnlyElement(leaders), any -> new LinkedHashMap<>());
+                    timeOfUse.computeIfAbsent(Iterables.getOnlyElement(leaders), _ -> new LinkedHashMap<>());
             names.values().stream().distinct().forEach(name -> times.merge(name, nanos, Long::sum));
         }
     }

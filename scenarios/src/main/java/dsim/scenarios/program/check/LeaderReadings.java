@@ -88,7 +88,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
     LeaderReadings(List<Deployment.NodeGroup<ProgramSettings>> groups) {
         numberings = new Numberings(groups);
         byNumbers = new Leaders(groups, confirmed, this::ownerOf);
-        byClaims = new Leaders(groups, confirmed, id -> Optional.empty());
+        byClaims = new Leaders(groups, confirmed, _ -> Optional.empty());
         for (Deployment.NodeGroup<ProgramSettings> group : groups) {
             if (group.config().namesLeadersWithoutId()) {
                 withoutId.addAll(group.nodes());
@@ -186,7 +186,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
     /** Learns from a moment in which all live followers use one name. */
     private void onSharedName(String name, Address speaker) {
         if (byClaims.isAgreed()) {
-            onAgreement(name, byClaims.claimants().get(0), speaker);
+            onAgreement(name, byClaims.claimants().getFirst(), speaker);
         } else if (confirmed.keySet().containsAll(byClaims.claimants())) {
             onNameWithoutClaim(name);
         }
@@ -217,7 +217,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
      * {@code self}.
      */
     private void onNameOfLeader(String name, Address leader) {
-        String first = firstNames.computeIfAbsent(leader, any -> name);
+        String first = firstNames.computeIfAbsent(leader, _ -> name);
         if (!first.equals(name) && byNumbers.nodeOf(name).isEmpty()) {
             hiddenLeader = Optional.of(leader.host() + " says that it leads, but its followers have named both "
                     + byClaims.written(first) + " and " + byClaims.written(name));
@@ -237,7 +237,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         if (winners.isEmpty() || !isUnplaced(name)) {
             return;
         }
-        Address winner = winners.get(0);
+        Address winner = winners.getFirst();
         boolean isOwnId = winners.size() == 1
                 && firstNames.getOrDefault(winner, name).equals(name)
                 && withoutId.stream().allMatch(node -> byClaims.isLive(node) || confirmed.containsKey(node));
@@ -304,7 +304,7 @@ final class LeaderReadings implements RoleTracker, StateSink {
         return byNumbers
                 .objection()
                 .map(objection ->
-                        mayBe(objection.node(), name.get(), byClaims.claimants().get(0)));
+                        mayBe(objection.node(), name.get(), byClaims.claimants().getFirst()));
     }
 
     /**

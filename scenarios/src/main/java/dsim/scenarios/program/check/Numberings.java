@@ -37,7 +37,7 @@ final class Numberings {
                 Group.numbers(group.name(), group.nodes()).forEach((node, number) -> {
                     String command = group.config()
                             .command()
-                            .expand(node.host(), number, group.config().groupSize(), any -> 0);
+                            .expand(node.host(), number, group.config().groupSize(), _ -> 0);
                     arguments.put(node, Splitter.on('/').splitToList(Identities.normalized(command)));
                     numbersInNames.put(node, number.toString());
                 });
@@ -93,14 +93,14 @@ final class Numberings {
         if (rivals.isEmpty() || rivals.contains(numbersInNames)) {
             return numbersInNames;
         }
-        return rivals.size() == 1 ? rivals.get(0) : ImmutableMap.of();
+        return rivals.size() == 1 ? rivals.getFirst() : ImmutableMap.of();
     }
 
     /** The node that has an id; empty if the remaining numberings give the id to no node, or to several. */
     Optional<Address> ownerOf(String id) {
         List<Address> byArguments = owners(ofArguments, id);
         List<Address> owners = byArguments.isEmpty() ? owners(ofNames, id) : byArguments;
-        return owners.size() == 1 ? Optional.of(owners.get(0)) : Optional.empty();
+        return owners.size() == 1 ? Optional.of(owners.getFirst()) : Optional.empty();
     }
 
     private static List<Address> owners(List<Map<String, Address>> numberings, String id) {

@@ -104,7 +104,7 @@ final class ProgramRing implements TraceSink {
             present.add(node);
         } else if (event.subject() instanceof KnowsSuccessor knows) {
             TraceEvent statement = event.copy();
-            statements.computeIfAbsent(node, any -> new LinkedHashMap<>()).put(knows.key(), statement);
+            statements.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(knows.key(), statement);
             noteRadix(knows.key());
             noteRadix(knows.successor());
             judge(statement);

@@ -139,7 +139,7 @@ final class RoundTrips {
     void on(TraceEvent event) {
         String node = event.node().host();
         String peer = event.peer().host();
-        Client client = clients.computeIfAbsent(node, any -> new Client());
+        Client client = clients.computeIfAbsent(node, _ -> new Client());
         if (event.subject() instanceof ProgramObservation.Connection connection) {
             onConnection(node, client, connection.step(), event.timeNanos());
         } else if (event.kind() == TraceEvent.Kind.SEND) {
@@ -180,7 +180,7 @@ final class RoundTrips {
         asking.add(isAnswer ? List.of(peer, node) : List.of(node, peer));
         servers.add(isAnswer ? node : peer);
         if (!isAnswer) {
-            clients.computeIfAbsent(node, any -> new Client()).ask(nowNanos);
+            clients.computeIfAbsent(node, _ -> new Client()).ask(nowNanos);
         }
     }
 

@@ -63,7 +63,7 @@ final class DurableFile implements DiskEntry {
     private FileChannel open() throws IOException {
         try {
             return FileChannel.open(link, READ, WRITE, NOFOLLOW_LINKS);
-        } catch (AccessDeniedException e) {
+        } catch (AccessDeniedException _) {
             Set<PosixFilePermission> present = Files.getPosixFilePermissions(link);
             Files.setPosixFilePermissions(link, PosixFilePermissions.fromString("rw-------"));
             FileChannel file = FileChannel.open(link, READ, WRITE, NOFOLLOW_LINKS);

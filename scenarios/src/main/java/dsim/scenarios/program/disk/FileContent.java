@@ -77,7 +77,7 @@ final class FileContent {
         file.truncate(offset);
         for (Map.Entry<Long, byte[]> block : blocks.entrySet()) {
             ByteBuffer bytes = ByteBuffer.wrap(block.getValue());
-            bytes.position((int) Math.min(bytes.limit(), Math.max(0, offset - block.getKey())));
+            bytes.position(Math.clamp(offset - block.getKey(), 0, bytes.limit()));
             while (bytes.hasRemaining()) {
                 file.write(bytes, block.getKey() + bytes.position());
             }

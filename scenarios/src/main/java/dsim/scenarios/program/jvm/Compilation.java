@@ -161,7 +161,7 @@ final class Compilation {
         List<Diagnostic<? extends JavaFileObject>> relevant = errors.stream()
                 .filter(error -> !(error.getSource() instanceof JavaSourceFile source) || used.contains(source))
                 .toList();
-        Object first = relevant.get(0).getSource();
+        Object first = relevant.getFirst().getSource();
         @SuppressWarnings("ReferenceEquality") // errors in one file share the same source object
         String shown = relevant.stream()
                 .filter(error -> error.getSource() == first)
@@ -224,7 +224,7 @@ final class Compilation {
             return new SimpleJavaFileObject(URI.create("memory:/class"), kind) {
                 @Override
                 public OutputStream openOutputStream() {
-                    return classes.computeIfAbsent(name, any -> new ByteArrayOutputStream());
+                    return classes.computeIfAbsent(name, _ -> new ByteArrayOutputStream());
                 }
             };
         }

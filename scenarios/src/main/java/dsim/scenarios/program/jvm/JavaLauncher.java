@@ -50,7 +50,7 @@ public final class JavaLauncher implements Launcher {
             List<String> input = Lists.transform(
                     node.config().input(),
                     line -> line.expand(
-                            node.name(), node.number(), node.config().groupSize(), any -> 0));
+                            node.name(), node.number(), node.config().groupSize(), _ -> 0));
             data.addNode(
                     cwd(node),
                     Iterables.concat(

@@ -156,7 +156,7 @@ final class JvmProcess implements NodeProcess {
             while (process.isAlive() && !END_OF_DUMP.matcher(log()).find() && System.nanoTime() - end < 0) {
                 Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(20));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the report then has no line
         }
         kill(true);
@@ -174,7 +174,7 @@ final class JvmProcess implements NodeProcess {
     String log() {
         try {
             return Files.readString(log, ISO_8859_1);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

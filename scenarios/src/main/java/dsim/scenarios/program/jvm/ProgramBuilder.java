@@ -59,7 +59,7 @@ record ProgramBuilder(Cache cache, Jdk jdk, ClassPath program, Path folder) {
                 key,
                 program,
                 entry.resolve(CLASSES),
-                index.get(0),
+                index.getFirst(),
                 ImmutableSet.copyOf(index.subList(1, index.size())));
     }
 

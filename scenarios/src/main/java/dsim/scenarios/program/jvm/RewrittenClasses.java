@@ -51,7 +51,7 @@ final class RewrittenClasses implements AutoCloseable {
         String name;
         try {
             name = new ClassReader(original).getClassName();
-        } catch (IllegalArgumentException | IndexOutOfBoundsException | NegativeArraySizeException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | NegativeArraySizeException _) {
             ClassFiles.requireRunnable("a class", original);
             return false;
         }

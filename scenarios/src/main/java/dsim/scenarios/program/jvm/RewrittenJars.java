@@ -88,7 +88,7 @@ final class RewrittenJars {
                 if (name.endsWith(".class") && !name.matches("__MACOSX/.*|(.*/)?(module-info|\\._.*)\\.class")) {
                     try {
                         file.setValue(rewriter.rewrite(file.getValue(), program.isOwn(name)));
-                    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                    } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
                         throw new NotStartedException(name + " is no valid class file for JDK " + Jdk.version());
                     }
                 }

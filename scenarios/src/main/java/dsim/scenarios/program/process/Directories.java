@@ -14,7 +14,7 @@ public final class Directories {
     public static void remove(Path temporary) {
         try {
             MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // it is gone already, or goes with the directory around it
         }
     }

@@ -154,7 +154,7 @@ final class LinkReports {
      */
     String warning(WatchRule.Key key, String value) {
         return "values that are not the name, id, address or port of one node were ignored. The first was '" + key
-                + ": " + Ascii.truncate(firstIgnored.computeIfAbsent(key, any -> value), QUOTED, "...") + "'";
+                + ": " + Ascii.truncate(firstIgnored.computeIfAbsent(key, _ -> value), QUOTED, "...") + "'";
     }
 
     /** Whether a value is just the name or the identity of a node. */
@@ -170,7 +170,7 @@ final class LinkReports {
 
     private Optional<String> find(ProgramNode reporter, Host host, String value) {
         List<String> words = NeighbourList.words(value);
-        String word = words.size() == 1 ? words.get(0) : value;
+        String word = words.size() == 1 ? words.getFirst() : value;
         return Optional.of(word)
                 .filter(host::isNode)
                 .or(() -> Optional.ofNullable(nodesByIdentity.get(Identities.normalized(value))))
@@ -199,12 +199,12 @@ final class LinkReports {
         if (ips.size() > 1) {
             return Optional.empty();
         }
-        Optional<String> resolved = ips.isEmpty() ? host.resolve("localhost") : ips.get(0);
+        Optional<String> resolved = ips.isEmpty() ? host.resolve("localhost") : ips.getFirst();
         return resolved.flatMap(ip -> port == null ? host.nodeAt(ip) : host.nodeAt(ip, port));
     }
 
     private static @Nullable Integer portIn(List<String> words) {
-        return words.isEmpty() ? null : Ints.tryParse(words.get(words.size() - 1));
+        return words.isEmpty() ? null : Ints.tryParse(words.getLast());
     }
 
     /** Without a rule for {@code id}, the number in a node's name is its identity within its group. */

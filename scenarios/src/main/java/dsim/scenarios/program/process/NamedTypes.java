@@ -62,7 +62,7 @@ record NamedTypes(
                     .matcher(Files.readString(Path.of(checker.folder(), checker.file()), ISO_8859_1))
                     .results()
                     .map(word -> word.group(1));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Stream.empty(); // the call of the checker reports that its file cannot be read
         }
     }

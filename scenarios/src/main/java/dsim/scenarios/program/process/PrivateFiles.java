@@ -18,7 +18,7 @@ final class PrivateFiles {
 
     void onChange(ProgramNode node, String path, String realPath) {
         if (copies.size() < PATHS_MAX || copies.containsKey(path)) {
-            copies.computeIfAbsent(path, first -> new LinkedHashMap<>())
+            copies.computeIfAbsent(path, _ -> new LinkedHashMap<>())
                     .put(node.name(), new Copy(node, new File(realPath)));
         }
     }

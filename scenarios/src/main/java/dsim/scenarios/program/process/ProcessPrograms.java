@@ -122,7 +122,7 @@ public final class ProcessPrograms implements Programs {
         ImmutableList<Path> unhashed = run.unhashedFiles(scenario);
         int count = unhashed.size();
         if (count > 0) {
-            warnings.add("the programs read " + unhashed.get(0).getFileName()
+            warnings.add("the programs read " + unhashed.getFirst().getFileName()
                     + (count > 1 ? " and " + (count - 1) + " more" : "")
                     + ", of which records have no hash: 'sweep' reuses no run, and 'replay' cannot name an edit");
         }

@@ -49,7 +49,7 @@ public final class ProcessorTime {
         ProcessBuilder ps = new ProcessBuilder("ps", "-o", "time=", "-p", String.valueOf(process.pid()));
         try (InputStream answer = ps.start().getInputStream()) {
             return parse(new String(answer.readAllBytes(), StandardCharsets.US_ASCII));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Duration.ZERO; // the process will count as stalled, which gives no verdict
         }
     }

@@ -46,12 +46,12 @@ public record ProgramNode(String group, String name, int number, ProgramSettings
 
     /** The command line before the run, when no port is known. */
     public String commandLine() {
-        return command().expand(name, number, config.groupSize(), node -> 0);
+        return command().expand(name, number, config.groupSize(), _ -> 0);
     }
 
     /** The working directory that the group names, from its folder. */
     public Optional<String> givenCwd() {
-        return config.cwd().map(cwd -> cwd.expand(name, number, config.groupSize(), node -> 0));
+        return config.cwd().map(cwd -> cwd.expand(name, number, config.groupSize(), _ -> 0));
     }
 
     Launcher launcher() {

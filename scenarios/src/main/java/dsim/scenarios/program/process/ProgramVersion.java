@@ -56,7 +56,8 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         Map<Language, String> languages = new TreeMap<>();
         for (List<ProgramNode> group : groupsAndCheckers(scenario)) {
             languages.put(
-                    group.get(0).config().language(), group.get(0).launcher().version());
+                    group.getFirst().config().language(),
+                    group.getFirst().launcher().version());
         }
         return Optional.of(new ProgramVersion(ImmutableMap.copyOf(languages), ImmutableSortedMap.copyOf(hashes)));
     }
@@ -69,9 +70,9 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         SortedMap<String, Path> files = new TreeMap<>();
         try {
             for (List<ProgramNode> group : groupsAndCheckers(scenario)) {
-                Path folder = Path.of(group.get(0).config().folder()).toRealPath();
-                for (Path file : group.get(0).launcher().files(group, typed)) {
-                    files.put(group.get(0).group() + ": " + folder.relativize(file), file);
+                Path folder = Path.of(group.getFirst().config().folder()).toRealPath();
+                for (Path file : group.getFirst().launcher().files(group, typed)) {
+                    files.put(group.getFirst().group() + ": " + folder.relativize(file), file);
                 }
             }
         } catch (IOException e) {
@@ -97,7 +98,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         scenario.claims().stream()
                 .flatMap(claim -> Checker.of(claim).stream())
                 .forEach(checker ->
-                        all.add(List.of(ProgramNode.of(checker, nodes.get(0).config()))));
+                        all.add(List.of(ProgramNode.of(checker, nodes.getFirst().config()))));
         return all;
     }
 
@@ -106,7 +107,7 @@ public record ProgramVersion(ImmutableMap<Language, String> languages, Immutable
         try {
             return Optional.of(
                     MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString());
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw unreadable(e);

@@ -7,7 +7,7 @@ import java.util.ServiceLoader;
 final class Services {
 
     static final ImmutableList<Launcher> LAUNCHERS = all(Launcher.class);
-    static final CheckerLauncher CHECKERS = all(CheckerLauncher.class).get(0);
+    static final CheckerLauncher CHECKERS = all(CheckerLauncher.class).getFirst();
 
     private Services() {}
 

@@ -85,7 +85,7 @@ final class StreamWrites {
                 && !merged.containsKey(socket)
                 && (held.containsKey(socket) || Payloads.isHttpHead(bytes));
         if (isHttp || writes == ProgramSettings.Writes.MERGED) {
-            held.computeIfAbsent(socket, any -> new ByteArrayOutputStream()).writeBytes(bytes);
+            held.computeIfAbsent(socket, _ -> new ByteArrayOutputStream()).writeBytes(bytes);
             if (keepsMessages && !isHttp) {
                 merged.put(socket, naming.ofFrame(bytes, prefixBytes));
             }

@@ -27,7 +27,7 @@ final class StuckThreads {
      */
     static ProgramObservation.Raised deadlock(List<String> texts) {
         List<List<String>> threads = Lists.partition(texts, 2);
-        List<String> last = threads.get(threads.size() - 1);
+        List<String> last = threads.getLast();
         String others = threads.stream()
                 .limit(Math.min(threads.size(), THREADS_MAX) - 1L)
                 .map(thread -> thread.get(0) + " at " + thread.get(1) + ", ")

@@ -86,10 +86,10 @@ record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRea
             ImmutableList<Duty> parts = JsonParser.array().from(Files.readString(answer)).stream()
                     .map(each -> Duty.parse((JsonObject) each))
                     .collect(ImmutableList.toImmutableList());
-            Duty whole = parts.get(0);
+            Duty whole = parts.getFirst();
             return new Checker.Result(
                     whole.status(), whole.reason(), whole.atNanos(), whole.nodes(), parts.subList(1, parts.size()));
-        } catch (JsonParserException e) {
+        } catch (JsonParserException _) {
             throw broken("left an answer that cannot be read");
         } finally {
             Directories.remove(directory);
@@ -138,7 +138,7 @@ record CheckerProcess(Checker<?> checker, Path directory, Consumer<String> onRea
                 throw broken("did not return within " + SECONDS_MAX + " s of processor time");
             }
             return process.exitValue();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw broken("was interrupted");
         } finally {

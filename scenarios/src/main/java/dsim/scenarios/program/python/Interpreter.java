@@ -90,9 +90,9 @@ public final class Interpreter {
             } finally {
                 process.destroyForcibly();
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return "";
         }

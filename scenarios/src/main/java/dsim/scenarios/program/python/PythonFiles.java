@@ -136,7 +136,7 @@ final class PythonFiles {
 
     /** A program that lists directories may read files of which it names only the directory or the extension. */
     private boolean isData(List<String> words, int depth) {
-        return dataWords.containsAll(words) || (lists && (depth > 0 || dataWords.contains(Iterables.getLast(words))));
+        return dataWords.containsAll(words) || (lists && (depth > 0 || dataWords.contains(words.getLast())));
     }
 
     private boolean mayEnter(File directory) {
@@ -163,7 +163,7 @@ final class PythonFiles {
     private void addFoundSource(Path source) throws IOException {
         try {
             addSource(source);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             files.remove(source);
         }
     }

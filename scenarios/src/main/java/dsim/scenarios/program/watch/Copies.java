@@ -64,17 +64,18 @@ final class Copies<T> {
 
     /** Counts a statement, and returns its kind. */
     Kind add(String output, T statement, long nowNanos) {
-        Originals originals = byStatement.computeIfAbsent(statement, any -> new Originals());
+        Originals originals = byStatement.computeIfAbsent(statement, _ -> new Originals());
         int first = originals.next.getOrDefault(output, 0);
         long bufferedSince = bufferedSinceNanos.getOrDefault(output, Long.MAX_VALUE);
         Predicate<Original> isRecent = each -> isSameMoment(each.atNanos, nowNanos) || each.atNanos >= bufferedSince;
         List<Original> open = originals.all.subList(first, originals.all.size());
-        if (!open.isEmpty() && isRecent.test(Iterables.getLast(open))) {
+        if (!open.isEmpty() && isRecent.test(open.getLast())) {
             int index = Iterables.indexOf(open, isRecent::test);
             Original original = open.get(index);
             originals.next.put(output, first + index + 1);
             return isSameMoment(original.atNanos, nowNanos) || original.output.isEmpty() ? Kind.COPY : Kind.UNCLEAR;
-        } else if (!open.isEmpty() && (output.isEmpty() || open.get(0).output.isEmpty())) {
+        } else if (!open.isEmpty()
+                && (output.isEmpty() || open.getFirst().output.isEmpty())) {
             originals.next.put(output, first + 1);
             return Kind.UNCLEAR;
         }

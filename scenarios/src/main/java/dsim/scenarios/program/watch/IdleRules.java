@@ -78,7 +78,7 @@ public final class IdleRules {
     }
 
     private String warning(List<Rule> uses) {
-        Rule first = uses.get(0);
+        Rule first = uses.getFirst();
         NearestLines nearest = new NearestLines(first.rule.pattern(), 1);
         uses.forEach(use -> nearest.offerAll(Objects.requireNonNull(idle.get(use))));
         return "the watch rule '" + first.rule.pattern() + "' matched no " + first.noun()

@@ -190,7 +190,7 @@ public record Prints(LinePattern pattern, Who who, ImmutableList<Address> nodes,
         }
 
         private NearestLines nearest(Address counted) {
-            return nearest.computeIfAbsent(counted, any -> new NearestLines(sought, NEAREST));
+            return nearest.computeIfAbsent(counted, _ -> new NearestLines(sought, NEAREST));
         }
 
         /** A node that has too few lines. Where the lines of all count together, they belong to no node. */

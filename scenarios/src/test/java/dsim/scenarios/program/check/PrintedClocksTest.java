@@ -114,7 +114,7 @@ class PrintedClocksTest {
         RunResult result = berkeley("10 20", "is 7:05:00 / is 7:05:00", "expect: [{finally: clocks-agree}]");
 
         assertOutcome(Status.FAIL, result);
-        assertThat(result.verdicts().get(0).explanation()).contains("remove 'clock'");
+        assertThat(result.verdicts().getFirst().explanation()).contains("remove 'clock'");
     }
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ class PrintedClocksTest {
                 new ScriptedNodes(transcripts.directory())
                         .read(yaml)
                         .claims()
-                        .get(0)
+                        .getFirst()
                         .judgedCheck()
                         .orElseThrow()
                         .algorithm()
@@ -188,10 +188,10 @@ class PrintedClocksTest {
         RunResult seen = berkeley("0 0", steps.replace("was", "is"), check);
 
         assertOutcome(Status.VACUOUS, unseen);
-        assertThat(unseen.verdicts().get(0).explanation())
+        assertThat(unseen.verdicts().getFirst().explanation())
                 .contains("no correction")
                 .doesNotContain("from the start");
-        assertThat(unseen.verdicts().get(0).advice()).contains("before the correction");
+        assertThat(unseen.verdicts().getFirst().advice()).contains("before the correction");
         assertOutcome(Status.PASS, seen);
     }
 }

@@ -113,7 +113,7 @@ class ProgramDeathsTest {
     void namesTheMissingRule(String check) throws IOException {
         Verdict verdict = run("@ 9 & drop 3", LINK, "{at: 5s, crash: p3}", "{" + check + "}")
                 .verdicts()
-                .get(0);
+                .getFirst();
 
         assertThat(statusOf(verdict)).isEqualTo(Status.VACUOUS);
         assertThat(verdict.advice()).contains("unlink: $1");
@@ -130,7 +130,7 @@ class ProgramDeathsTest {
             """.formatted(UNLINK, check));
 
         assertThat(scenario.claims()
-                        .get(0)
+                        .getFirst()
                         .judgedCheck()
                         .orElseThrow()
                         .algorithm()

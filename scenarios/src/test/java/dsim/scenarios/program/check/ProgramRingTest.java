@@ -101,14 +101,14 @@ class ProgramRingTest {
     void aFailureShowsTheLineAndTheRightSuccessor() throws IOException {
         RunResult result = transcripts.run("id 2, finger 3>12 / id 9, next 12 / id 12, next 2", WATCH, FINALLY);
 
-        assertThat(result.verdicts().get(0).explanation()).contains("finger 3>12", "it is 9");
+        assertThat(result.verdicts().getFirst().explanation()).contains("finger 3>12", "it is 9");
     }
 
     @Test
     void aFailureShowsTheIdsAsTheProgramsPrintThem() throws IOException {
         RunResult result = transcripts.run("id 0x2, 0x3>0x2 / id 0x10, next 0x2", WATCH, FINALLY);
 
-        assertThat(result.verdicts().get(0).explanation()).contains("the ring 0x2, 0x10 it is 0x10");
+        assertThat(result.verdicts().getFirst().explanation()).contains("the ring 0x2, 0x10 it is 0x10");
     }
 
     @ParameterizedTest
@@ -151,6 +151,6 @@ class ProgramRingTest {
         RunResult result = transcripts.run("id 2, @ 4 & next 12 / id 9, goodbye / id 12, next 2", WATCH, FINALLY);
 
         assertOutcome(Status.FAIL, result);
-        assertThat(result.verdicts().get(0).explanation()).contains("counts until it exits or crashes");
+        assertThat(result.verdicts().getFirst().explanation()).contains("counts until it exits or crashes");
     }
 }

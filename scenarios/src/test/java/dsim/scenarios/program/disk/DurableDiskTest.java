@@ -78,7 +78,7 @@ class DurableDiskTest {
             node.step(280);
             node.sync(Files.writeString(node.file, "a".repeat(100)));
             Files.writeString(node.file, "b".repeat(824), APPEND);
-            return node.losePower().get(0).bytes() + " lost, " + Files.size(node.file) + " left";
+            return node.losePower().getFirst().bytes() + " lost, " + Files.size(node.file) + " left";
         };
 
         assertThat(outcomes(directory, trial))

@@ -28,7 +28,7 @@ class CacheTest {
 
         Set<String> seen = IntStream.range(0, 8)
                 .parallel()
-                .mapToObj(any -> {
+                .mapToObj(_ -> {
                     try {
                         Path entry = cache.get(
                                 "entry",
@@ -79,7 +79,7 @@ class CacheTest {
         Files.setLastModifiedTime(
                 old, FileTime.from(Files.getLastModifiedTime(old).toInstant().minusSeconds(86_400)));
 
-        new Cache(root).get("entry", draft -> {});
+        new Cache(root).get("entry", _ -> {});
 
         assertEquals(
                 List.of(false, true, false),
@@ -89,11 +89,11 @@ class CacheTest {
     @Test
     void removesWhatHasNotBeenUsedForAMonth() throws IOException {
         Cache cache = new Cache(root);
-        Path old = Files.setLastModifiedTime(cache.get("old", draft -> {}), FileTime.fromMillis(0));
+        Path old = Files.setLastModifiedTime(cache.get("old", _ -> {}), FileTime.fromMillis(0));
         Path used = Files.setLastModifiedTime(Files.createDirectory(root.resolve("used")), FileTime.fromMillis(0));
 
-        cache.get("used", draft -> {});
-        cache.get("new", draft -> {});
+        cache.get("used", _ -> {});
+        cache.get("new", _ -> {});
 
         assertEquals(List.of(false, true), List.of(Files.exists(old), Files.exists(used)));
     }

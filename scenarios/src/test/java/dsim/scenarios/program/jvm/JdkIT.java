@@ -21,7 +21,7 @@ class JdkIT {
 
         List<String> command = new Jdk(cache, Edition.SIXTH).command(List.of(), scratch, false);
 
-        Path java = Path.of(command.get(0));
+        Path java = Path.of(command.getFirst());
         assertTrue(java.startsWith(cache.root()), java::toString);
         assertTrue(Files.size(java.resolveSibling("../lib/server/classes.jsa")) > 1 << 20);
     }

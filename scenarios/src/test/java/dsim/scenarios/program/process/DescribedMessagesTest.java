@@ -26,8 +26,7 @@ class DescribedMessagesTest {
     void takesTheTellingFieldOrTheName(String name, String text, String type) {
         assertEquals(
                 Optional.of(type),
-                new DescribedMessages.Description(ByteString.empty(), name, text, ImmutableSet.of())
-                        .type(any -> false));
+                new DescribedMessages.Description(ByteString.empty(), name, text, ImmutableSet.of()).type(_ -> false));
     }
 
     @ParameterizedTest
@@ -46,7 +45,7 @@ class DescribedMessagesTest {
         String pickle = "c__main__\nMessage\n)\u0081}(" + pickled("sender") + pickled("bob") + pickled(field)
                 + pickled(value) + "ub.";
 
-        assertEquals(Optional.of(type), java.type(any -> false));
+        assertEquals(Optional.of(type), java.type(_ -> false));
         assertEquals(Optional.of(type), PickledObjects.typeOf(pickle));
         assertEquals(type, TypeByValue.of("{\"sender\": \"bob\", \"%s\": \"%s\"}".formatted(field, value)));
         assertEquals(Optional.of("Message"), java.type("Message"::equals));

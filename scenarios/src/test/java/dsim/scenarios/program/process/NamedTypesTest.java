@@ -32,8 +32,8 @@ class NamedTypesTest {
         Files.writeString(directory.resolve("new.py"), "def check(run): assert run.messages, 'no Message was sent'");
         Scenario scenario = new ScriptedNodes(directory)
                 .read("{stop: {at: 1s}, nodes: {p: {python: p.py, count: 2, " + group + "}}, " + rest + "}");
-        MessageNaming naming = new MessageNaming(
-                ProgramNode.all(scenario).get(0).config(), NamedTypes.in(scenario), (payload, content) -> {});
+        MessageNaming naming =
+                new MessageNaming(ProgramNode.all(scenario).getFirst().config(), NamedTypes.in(scenario), (_, _) -> {});
 
         naming.describe(List.of(
                 "aced", NodeConnection.encode("Message"), NodeConnection.encode("Message(message=\"Election\")")));

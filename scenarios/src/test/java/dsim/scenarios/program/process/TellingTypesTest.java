@@ -32,7 +32,7 @@ class TellingTypesTest {
         assertEquals(
                 Optional.of(type),
                 PickledObjects.typeOf(
-                        PickledMessage.of(pickle).orElseThrow().values().get(0)));
+                        PickledMessage.of(pickle).orElseThrow().values().getFirst()));
         for (int at = 0; at < pickle.length; at++) {
             byte[] cut = Arrays.copyOf(pickle, at);
             byte[] changed = pickle.clone();

@@ -50,7 +50,7 @@ final class TranscriptProcess implements NodeProcess {
     }
 
     private void play(String step, long uptimeNanos) {
-        String word = Splitter.on(' ').limit(2).splitToList(step).get(0);
+        String word = Splitter.on(' ').limit(2).splitToList(step).getFirst();
         String rest = step.substring(word.length()).strip();
         switch (word) {
             case "@" -> {

@@ -82,7 +82,7 @@ public record Transcripts(Path directory) {
         @Override
         public Programs open(Scenario scenario) {
             ProgramNode.all(scenario).forEach(node -> names.add(node.name()));
-            return new ProcessPrograms(scenario, (launcher, ofLanguage) -> this);
+            return new ProcessPrograms(scenario, (_, _) -> this);
         }
 
         @Override

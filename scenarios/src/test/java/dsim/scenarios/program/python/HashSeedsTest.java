@@ -58,7 +58,7 @@ class HashSeedsTest {
             HashSeeds seeds = new HashSeeds(Seed.of(seed), nodes);
 
             assertThat(seeds.shared()).isBetween(1, 4);
-            assertThat(draw(seeds, nodes.get(0), count + 8))
+            assertThat(draw(seeds, nodes.getFirst(), count + 8))
                     .doesNotHaveDuplicates()
                     .doesNotContain(seeds.shared())
                     .allMatch(hashSeed -> hashSeed >= 1 && hashSeed <= Math.max(8, count + 1) + 8);
@@ -74,7 +74,7 @@ class HashSeedsTest {
             HashSeeds seeds = new HashSeeds(Seed.of(seed), nodes);
             int first = turns.indexOf(seeds.shared());
 
-            assertEquals(turns.subList(first, first + 10), draw(seeds, nodes.get(0), 10));
+            assertEquals(turns.subList(first, first + 10), draw(seeds, nodes.getFirst(), 10));
         }
     }
 
@@ -90,9 +90,9 @@ class HashSeedsTest {
     @Test
     void refusesNodesWhoseOwnHashSeedsCannotFitIntoTheMemory() {
         List<ProgramNode> own =
-                Collections.nCopies(2_000_000, nodes(1, "hash: own").get(0));
+                Collections.nCopies(2_000_000, nodes(1, "hash: own").getFirst());
         List<ProgramNode> shared =
-                Collections.nCopies(2_000_000, nodes(1, "hash: shared").get(0));
+                Collections.nCopies(2_000_000, nodes(1, "hash: shared").getFirst());
 
         assertThrows(ProgramException.class, () -> new HashSeeds(Seed.of(1), own));
         assertThat(new HashSeeds(Seed.of(1), shared).shared()).isBetween(1, 4);

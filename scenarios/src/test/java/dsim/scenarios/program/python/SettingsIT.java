@@ -52,7 +52,7 @@ class SettingsIT {
                         .formatted(action, fault));
 
         assertThat(ran.lines()).singleElement().asString().startsWith("TimeoutError");
-        assertThat(ran.seconds().get(0)).isCloseTo(seconds, within(0.3));
+        assertThat(ran.seconds().getFirst()).isCloseTo(seconds, within(0.3));
     }
 
     /** On Linux, a send with a user timeout of 0.5 s fails after about 0.8 s if the peer does not read. */
@@ -80,7 +80,7 @@ class SettingsIT {
                         .formatted(nap, edition));
 
         assertThat(ran.lines()).singleElement().asString().startsWith(line);
-        assertThat(ran.seconds().get(0)).isCloseTo(seconds, within(0.2));
+        assertThat(ran.seconds().getFirst()).isCloseTo(seconds, within(0.2));
     }
 
     /** On Linux, the third small write fails. */
@@ -106,7 +106,7 @@ class SettingsIT {
                 """).run("nodes: {s: {python: p.py listen}, c: {python: p.py, start: {at: 1s}}}");
 
         assertThat(ran.lines()).singleElement().asString().startsWith("TimeoutError");
-        assertThat(ran.seconds().get(0)).isCloseTo(4, within(0.2));
+        assertThat(ran.seconds().getFirst()).isCloseTo(4, within(0.2));
     }
 
     /** With these options, grpcio 1.71 ends the call after 3.6 s if its peer falls silent. */
@@ -134,7 +134,7 @@ class SettingsIT {
                         + "}]");
 
         assertThat(ran.lines()).startsWith(line);
-        assertThat(ran.seconds().get(0)).isCloseTo(seconds, within(0.1));
+        assertThat(ran.seconds().getFirst()).isCloseTo(seconds, within(0.1));
     }
 
     @Test

@@ -54,7 +54,7 @@ class LeaderIdsTest {
                 .toList();
         int first = random.nextInt(2);
         List<Integer> victims = List.of(byRank.get(first), byRank.get(random.nextInt(first + 1, NODES)));
-        Map<Integer, Double> crashes = Maps.toMap(victims, any -> random.nextInt(firstCrash, 10) + 0.25);
+        Map<Integer, Double> crashes = Maps.toMap(victims, _ -> random.nextInt(firstCrash, 10) + 0.25);
         int dead = victims.get(random.nextInt(2));
         List<String> nodes = new ArrayList<>();
         for (int node = 0; node < NODES; node++) {
@@ -248,8 +248,12 @@ class LeaderIdsTest {
         String rest = "faults: [{at: 200ms, crash: p3}], expect: [{finally: leader-agreed}]";
         String rule = "id: \"{n}\"";
 
-        assertTrue(
-                transcripts.run(steps, WATCH, rest).verdicts().get(0).advice().contains(rule));
+        assertTrue(transcripts
+                .run(steps, WATCH, rest)
+                .verdicts()
+                .getFirst()
+                .advice()
+                .contains(rule));
         assertEquals(
                 Status.FAIL,
                 transcripts
@@ -268,7 +272,7 @@ class LeaderIdsTest {
         Verdict verdict = transcripts
                 .run("is 3 / " + second + " / is me, exit " + status, WATCH, "expect: [{finally: " + check + "}]")
                 .verdicts()
-                .get(0);
+                .getFirst();
 
         assertEquals(
                 List.of(new ProgramObservation.Exited(status)), Lists.transform(verdict.facts(), TraceEvent::subject));

@@ -110,7 +110,7 @@ class OperationsTest {
         for (int edition : List.of(6, 7)) {
             assertThat(run(steps, edition)
                             .verdicts()
-                            .get(0)
+                            .getFirst()
                             .judged()
                             .orElseThrow()
                             .count())

@@ -40,7 +40,7 @@ class ProgramFactsTest {
                 "faults: [{at: 3s, crash: leader}], expect: [{finally: leader-agreed}]");
 
         assertOutcome(expected, result);
-        assertThat(result.verdicts().get(0).explanation()).contains(cause);
+        assertThat(result.verdicts().getFirst().explanation()).contains(cause);
     }
 
     /** p2 has the id 20, and p1 has the id 10. p1 leads when it crashes at 4.5 s. */
@@ -93,7 +93,7 @@ class ProgramFactsTest {
                 "expect: [{finally: exactly-once}]");
 
         assertOutcome(expected, result);
-        assertThat(result.verdicts().get(0).explanation()).contains(cause);
+        assertThat(result.verdicts().getFirst().explanation()).contains(cause);
     }
 
     @ParameterizedTest
@@ -115,7 +115,7 @@ class ProgramFactsTest {
                 "expect: [{" + check + "}]");
 
         assertOutcome(expected, result);
-        assertThat(result.verdicts().get(0).explanation()).contains(cause);
+        assertThat(result.verdicts().getFirst().explanation()).contains(cause);
     }
 
     @ParameterizedTest
@@ -136,7 +136,7 @@ class ProgramFactsTest {
                 transcripts.run(steps, "watch: [{line: 'chose (.+)', decide: $1}]", "expect: [{" + check + "}]");
 
         assertOutcome(expected, result);
-        assertThat(result.verdicts().get(0).explanation()).contains(cause);
+        assertThat(result.verdicts().getFirst().explanation()).contains(cause);
     }
 
     @Test

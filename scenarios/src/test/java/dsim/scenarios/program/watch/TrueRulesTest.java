@@ -102,7 +102,7 @@ class TrueRulesTest {
         }
 
         boolean holds(String check) {
-            return check.equals(CHECKS.get(0)) ? endsAgreed : hasAtMostOneLeader;
+            return check.equals(CHECKS.getFirst()) ? endsAgreed : hasAtMostOneLeader;
         }
     }
 
@@ -140,8 +140,8 @@ class TrueRulesTest {
 
         /** The first node wins, and the others learn it within half a second. */
         private void elect(int second, List<Integer> nodes) {
-            String announcement = "Leader is " + ids.of(nodes.get(0));
-            steps.get(nodes.get(0))
+            String announcement = "Leader is " + ids.of(nodes.getFirst());
+            steps.get(nodes.getFirst())
                     .add("@ " + second + " & "
                             + switch (victory) {
                                 case ONLY_CLAIM -> "I won";
@@ -182,7 +182,7 @@ class TrueRulesTest {
                             ids.argument,
                             NODES,
                             rules.stream().map(rule -> rule.text + ", ").collect(Collectors.joining()),
-                            story.fault.replace("LEADER", "p" + (byRank.get(0) + 1)),
+                            story.fault.replace("LEADER", "p" + (byRank.getFirst() + 1)),
                             check);
         }
     }
@@ -244,7 +244,7 @@ class TrueRulesTest {
         Verdict verdict = transcripts
                 .run(election.transcript(), election.scenario(rules, check))
                 .verdicts()
-                .get(0);
+                .getFirst();
         return verdict.isVacuous() ? Status.VACUOUS : verdict.holds() ? Status.PASS : Status.FAIL;
     }
 

@@ -262,6 +262,6 @@ class WatchTest {
         RunResult result = run("p1 / p1 / -", "{line: '(.+)', leader: $1}", "finally: leader-agreed", "");
 
         assertOutcome(Status.FAIL, result);
-        assertThat(result.verdicts().get(0).node().host()).isEqualTo("p3");
+        assertThat(result.verdicts().getFirst().node().host()).isEqualTo("p3");
     }
 }

@@ -30,7 +30,7 @@ final class NativeMethods {
                 Resources.readLines(Resources.getResource(NativeMethods.class, "harmless-natives.txt"), UTF_8)) {
             List<String> words = Splitter.on(' ').splitToList(line);
             if (!line.startsWith("#")) {
-                words.stream().skip(1).forEach(name -> harmless.add(words.get(0) + "." + name));
+                words.stream().skip(1).forEach(name -> harmless.add(words.getFirst() + "." + name));
             }
         }
     }
