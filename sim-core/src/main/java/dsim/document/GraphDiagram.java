@@ -9,8 +9,17 @@ import java.util.List;
  *
  * @param title see {@link Section#title}
  * @param nodes may be a view that creates its elements on demand
+ * @param places where each node is drawn; if empty, forces between the nodes decide
  */
-public record GraphDiagram(String title, List<Node> nodes) implements Section {
+public record GraphDiagram(String title, List<Node> nodes, List<Place> places) implements Section {
+
+    /// A graph whose nodes have no fixed places.
+    public GraphDiagram(String title, List<Node> nodes) {
+        this(title, nodes, List.of());
+    }
+
+    /// A point in the drawing, from 0 at the left and at the top, to 1 at the right and at the bottom.
+    public record Place(double x, double y) {}
 
     /** The state of a node in the graph. */
     public enum State {

@@ -2,6 +2,7 @@ package dsim.reports.graph;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import dsim.document.GraphDiagram;
 import java.util.DoubleSummaryStatistics;
 import org.jgrapht.Graph;
 import org.jgrapht.alg.drawing.CircularLayoutAlgorithm2D;
@@ -28,8 +29,25 @@ public final class GraphLayout {
 
     private GraphLayout() {}
 
+    /// The places of a diagram's nodes in an area, by their names. Forces decide only if the diagram gives no places.
+    public static ImmutableMap<String, Point2D> of(GraphDiagram diagram, Box2D area) {
+        if (diagram.places().isEmpty()) {
+            return byForces(DiagramGraphs.whole(diagram), area);
+        }
+        ImmutableMap.Builder<String, Point2D> places = ImmutableMap.builder();
+        for (int node = 0; node < diagram.nodes().size(); node++) {
+            GraphDiagram.Place place = diagram.places().get(node);
+            places.put(
+                    diagram.nodes().get(node).name(),
+                    Point2D.of(
+                            area.getMinX() + area.getWidth() * place.x(),
+                            area.getMinY() + area.getHeight() * place.y()));
+        }
+        return places.buildOrThrow();
+    }
+
     /** The places, stretched to fill an area. */
-    public static <V, E> ImmutableMap<V, Point2D> of(Graph<V, E> graph, Box2D area) {
+    private static <V, E> ImmutableMap<V, Point2D> byForces(Graph<V, E> graph, Box2D area) {
         LayoutModel2D<V> model = new MapLayoutModel2D<>(Box2D.of(SIDE, SIDE));
         new CircularLayoutAlgorithm2D<V, E>(SIDE / 4).layout(graph, model);
         FRLayoutAlgorithm2D<V, E> forces = new FRLayoutAlgorithm2D<>(ITERATIONS, LINK_LENGTH);

@@ -43,6 +43,7 @@ class OptionEffectLawTest {
             case NODES -> "6";
             case LOSS -> "50%";
             case LATENCY -> "30ms";
+            case TOPOLOGY -> throw new IllegalArgumentException("no lab takes a topology: see TopologyCommandTest");
             case CRASH, PARTITION -> "p2@500ms";
         };
     }
@@ -107,6 +108,7 @@ class OptionEffectLawTest {
 
     static Stream<Use> shortOptions() {
         return Stream.of(ShortOption.values())
+                .filter(option -> option != ShortOption.TOPOLOGY) // only for Java files: see TopologyCommandTest
                 .map(option -> new Use(Labs.named("ring").orElseThrow(), option.flag(), example(option)));
     }
 

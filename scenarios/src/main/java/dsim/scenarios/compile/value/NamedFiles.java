@@ -33,12 +33,17 @@ public final class NamedFiles {
      * @param parser throws {@link IllegalArgumentException} if the text is wrong
      */
     public static <T> Optional<T> read(String file, SourceRange place, Scope scope, Function<String, T> parser) {
+        return readBytes(file, place, scope, bytes -> parser.apply(SavedText.decode(bytes)));
+    }
+
+    /// Like [#read], for a parser that decodes the file itself.
+    public static <T> Optional<T> readBytes(String file, SourceRange place, Scope scope, Function<byte[], T> parser) {
         try {
             byte[] bytes = scope.files().read(path(file, place.origin(), scope.files()));
             if (bytes.length > ResourceLoader.MOST_BYTES) {
                 return scope.refuse(place, "this file exceeds the limit of 16 MiB");
             }
-            return Optional.of(parser.apply(SavedText.decode(bytes)));
+            return Optional.of(parser.apply(bytes));
         } catch (IOException e) {
             return scope.refuse(place, "this file cannot be read");
         } catch (IllegalArgumentException e) {

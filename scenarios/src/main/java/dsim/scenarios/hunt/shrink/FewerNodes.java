@@ -9,6 +9,7 @@ import dsim.actor.Address;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.hunt.shrink.ScenarioShrinker.Failing;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.model.Topology;
 import dsim.scenarios.run.RunResult;
 
 /** The step of shrinking that removes nodes and the requests of clients. */
@@ -16,7 +17,10 @@ record FewerNodes(Candidates search) {
 
     void shrink() {
         if (mayRemoveParticipants()) {
-            removeNodes();
+            // A shape exists in every size. But a file's graph would fall apart, and then fail for that reason.
+            if (search.best().result().scenario().network().topology() instanceof Topology.Shape) {
+                removeNodes();
+            }
             search.minimize(WORKLOAD);
             nameClients();
         }

@@ -22,7 +22,10 @@ public final class RealTcp {
     public static Scenario applied(Scenario written) {
         NetworkPlan network = written.groups().stream().allMatch(LivePlan::usesTcp)
                 ? new NetworkPlan(
-                        Link.lan(), ImmutableList.of(), written.network().bytes())
+                                Link.lan(),
+                                ImmutableList.of(),
+                                written.network().bytes())
+                        .with(written.network().topology())
                 : written.network();
         ImmutableList<Group> groups = written.groups().stream()
                 .map(group -> LivePlan.usesTcp(group) ? group.unlimited() : group)

@@ -168,11 +168,12 @@ final class StageLayout {
     }
 
     private void overlay(GraphDiagram overlay, Box2D area) {
-        if (overlay.nodes().size() > OVERLAY_MAX || overlay.nodes().size() < 3) {
+        int size = overlay.nodes().size();
+        if (overlay.places().isEmpty() ? size > OVERLAY_MAX || size < 3 : size > Scene.NODES_MAX) {
             return;
         }
         Graph<String, DefaultEdge> graph = DiagramGraphs.whole(overlay);
-        places.putAll(GraphLayout.of(graph, area));
+        places.putAll(GraphLayout.of(overlay, area));
         for (DefaultEdge edge : graph.edgeSet()) {
             int from = nodes.indexOf(graph.getEdgeSource(edge));
             int to = nodes.indexOf(graph.getEdgeTarget(edge));
