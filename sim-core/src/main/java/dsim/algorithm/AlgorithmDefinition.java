@@ -1,5 +1,7 @@
 package dsim.algorithm;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -27,6 +29,7 @@ import dsim.codec.RecordTransport;
 import dsim.codec.Transport;
 import dsim.trace.MessageTypes;
 import dsim.trace.TraceEvent;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -360,6 +363,14 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
 
         @Override
         public Builder<C, M, T> identity(Class<? extends Record> record) {
+            for (RecordComponent component : record.getRecordComponents()) {
+                checkArgument(
+                        List.of(int.class, long.class, Integer.class, Long.class)
+                                .contains(component.getType()),
+                        "an identity consists of whole numbers: make %s.%s an int or a long",
+                        record.getSimpleName(),
+                        component.getName());
+            }
             identity = Optional.of(record);
             return this;
         }

@@ -21,8 +21,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The parameters that a configuration record declares with {@link Param}. Creates the record from their values.
@@ -164,7 +162,7 @@ public final class ConfigSchema<C extends Record> {
         return (ConfigSchema<C>) KNOWN.get(type);
     }
 
-    private static <C extends Record> Constructor<C> constructor(Class<C> type, RecordComponent[] components) {
+    static <C extends Record> Constructor<C> constructor(Class<C> type, RecordComponent[] components) {
         try {
             Constructor<C> found = type.getDeclaredConstructor(
                     Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
@@ -261,25 +259,11 @@ public final class ConfigSchema<C extends Record> {
      * @throws IllegalArgumentException if the record rejects the values
      */
     public C make(Values values) {
-        return create(parts.stream().map(part -> part.valueIn(values)).toArray());
+        return create(
+                constructor, parts.stream().map(part -> part.valueIn(values)).toArray());
     }
 
-    /** The components of a record of integers with this first component; the others are 0. */
-    public ImmutableList<Long> numbersOf(long first) {
-        return Stream.iterate(first, _ -> 0L)
-                .limit(constructor.getParameterCount())
-                .collect(ImmutableList.toImmutableList());
-    }
-
-    /** Creates a record of integers from its components. */
-    public C ofNumbers(ImmutableList<Long> numbers) {
-        Class<?>[] types = constructor.getParameterTypes();
-        return create(IntStream.range(0, types.length)
-                .mapToObj(i -> types[i] == int.class ? (Object) Math.toIntExact(numbers.get(i)) : numbers.get(i))
-                .toArray());
-    }
-
-    private C create(Object[] arguments) {
+    static <C extends Record> C create(Constructor<C> constructor, Object[] arguments) {
         try {
             return constructor.newInstance(arguments);
         } catch (InvocationTargetException e) {

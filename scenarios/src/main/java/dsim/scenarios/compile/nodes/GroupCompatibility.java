@@ -12,6 +12,7 @@ import dsim.scenarios.compile.nodes.GroupFormat.ResolvedGroup;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Identity;
 import dsim.scenarios.schema.ConfigSchema;
+import dsim.scenarios.schema.IdentitySchema;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Scope;
 import dsim.scenarios.yaml.Source;
@@ -70,8 +71,8 @@ final class GroupCompatibility {
         groups.forEach(each -> algorithm
                 .problem(each.group().program().config(), nodes)
                 .ifPresent(sentence -> scope.refuse(each.place(GroupFormat.PARAMS), sentence)));
-        if (groups.size() > 1 || !groups.getFirst().group().identity().given().isEmpty()) {
-            algorithm.identity().ifPresent(type -> checkIdentities(ConfigSchema.of(type)));
+        if (groups.size() > 1 || !groups.get(0).group().identity().given().isEmpty()) {
+            algorithm.identity().ifPresent(type -> checkIdentities(new IdentitySchema(type)));
         }
     }
 
@@ -95,7 +96,7 @@ final class GroupCompatibility {
     }
 
     /** Checks that identities are distinct, and that random ones have a sufficient range. */
-    private void checkIdentities(ConfigSchema<?> schema) {
+    private void checkIdentities(IdentitySchema schema) {
         Map<ImmutableList<Long>, Address> known = new HashMap<>();
         int position = 0;
         for (ResolvedGroup each : groups) {

@@ -5,11 +5,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.algorithm.AlgorithmDefinition;
-import dsim.algorithm.Param;
 import dsim.algorithm.Range;
 import dsim.document.Numbers;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Identity;
+import dsim.scenarios.schema.IdentitySchema;
+import dsim.scenarios.schema.IdentitySchema.Part;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.Scalar;
@@ -18,9 +19,7 @@ import dsim.scenarios.schema.ValueType;
 import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.yaml.SourceRange;
 import dsim.scenarios.yaml.Tree;
-import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,33 +38,9 @@ final class IdentityType extends ValueType<Identity> {
 
     static final String BY_POSITION = "by-position";
 
-    /** One component of an identity. */
-    private record IdentityPart(String name, Range<Long> range, String doc) {
-
-        static IdentityPart of(RecordComponent component) {
-            Param param = component.getAnnotation(Param.class);
-            return new IdentityPart(
-                    Parameter.nameOf(component),
-                    new Range<>(Long.parseLong(param.min()), Long.parseLong(param.max())),
-                    param.value());
-        }
-
-        Scalar<Long> type() {
-            return ValueTypes.WHOLE_NUMBER.where(number -> {
-                checkArgument(
-                        range.low() <= number && number <= range.high(), "%s must be %s, not %s", name, text(), number);
-                return number;
-            });
-        }
-
-        String text() {
-            return range.low() + ".." + range.high();
-        }
-    }
-
     private final String algorithm;
     private final String group;
-    private final ImmutableList<IdentityPart> numbers;
+    private final ImmutableList<Part> numbers;
     private final Optional<OptionalInt> count;
 
     /**
@@ -81,17 +56,29 @@ final class IdentityType extends ValueType<Identity> {
         this.count = count;
     }
 
-    private static ImmutableList<IdentityPart> numbers(AlgorithmDefinition<?, ?, ?> algorithm) {
+    private static ImmutableList<Part> numbers(AlgorithmDefinition<?, ?, ?> algorithm) {
         return algorithm.identity().stream()
-                .flatMap(type -> Arrays.stream(type.getRecordComponents()))
-                .map(IdentityPart::of)
+                .flatMap(type -> new IdentitySchema(type).parts().stream())
                 .collect(ImmutableList.toImmutableList());
+    }
+
+    private static Scalar<Long> type(Part part) {
+        return ValueTypes.WHOLE_NUMBER.where(number -> {
+            boolean isWithin =
+                    part.range().low() <= number && number <= part.range().high();
+            checkArgument(isWithin, "%s must be %s, not %s", part.name(), text(part), number);
+            return number;
+        });
+    }
+
+    private static String text(Part part) {
+        return part.range().low() + ".." + part.range().high();
     }
 
     private static String example(AlgorithmDefinition<?, ?, ?> algorithm) {
         return numbers(algorithm).stream()
                 .findFirst()
-                .map(first -> first.name() + ": " + first.text())
+                .map(first -> first.name() + ": " + text(first))
                 .orElse("");
     }
 
@@ -129,8 +116,8 @@ final class IdentityType extends ValueType<Identity> {
         }
         return read(
                         common,
-                        number -> Parameter.of(
-                                number.name(), ValueTypes.range(number.type()), number.text(), number.doc()),
+                        number ->
+                                Parameter.of(number.name(), ValueTypes.range(type(number)), text(number), number.doc()),
                         Range.just(0L),
                         scope)
                 .flatMap(ranges -> drawn(ranges, exceptions.buildOrThrow(), tree.place(), scope));
@@ -146,7 +133,7 @@ final class IdentityType extends ValueType<Identity> {
 
     /** Reads a value for each component of an identity: from a mapping, or from a text for the first component. */
     private <T> Optional<ImmutableList<T>> read(
-            Tree tree, Function<IdentityPart, Parameter<T>> parameter, T missing, Scope scope) {
+            Tree tree, Function<Part, Parameter<T>> parameter, T missing, Scope scope) {
         ImmutableList<Parameter<T>> all = numbers.stream().map(parameter).collect(ImmutableList.toImmutableList());
         if (!(tree instanceof Tree.Mapping mapping)) {
             return all.getFirst().type().read(tree, scope).map(value -> padded(value, missing, all.size()));
@@ -219,7 +206,7 @@ final class IdentityType extends ValueType<Identity> {
                                     .collect(Collectors.joining(", "))
                             + "}, found " + tree.noun());
         }
-        return read(tree, number -> Parameter.of(number.name(), number.type(), number.doc()), 0L, scope);
+        return read(tree, number -> Parameter.of(number.name(), type(number), number.doc()), 0L, scope);
     }
 
     @Override

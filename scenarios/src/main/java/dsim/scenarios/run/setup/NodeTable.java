@@ -17,7 +17,7 @@ import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Identity;
 import dsim.scenarios.model.LinkRule;
 import dsim.scenarios.model.Scenario;
-import dsim.scenarios.schema.ConfigSchema;
+import dsim.scenarios.schema.IdentitySchema;
 import dsim.sim.NodeClock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ public final class NodeTable {
         for (AlgorithmDefinition<?, ?, ?> algorithm : scenario.algorithms()) {
             algorithm
                     .identity()
-                    .ifPresent(type -> identify(ConfigSchema.of(type), scenario.groupsThatRun(algorithm), all));
+                    .ifPresent(type -> identify(new IdentitySchema(type), scenario.groupsThatRun(algorithm), all));
         }
         this.identities = all.buildOrThrow();
     }
@@ -67,7 +67,7 @@ public final class NodeTable {
 
     /** Adds listed and random identities. A random one differs from all others. */
     private void identify(
-            ConfigSchema<?> schema, ImmutableList<Group> running, ImmutableMap.Builder<Address, Object> all) {
+            IdentitySchema schema, ImmutableList<Group> running, ImmutableMap.Builder<Address, Object> all) {
         boolean areAllThere = running.stream().allMatch(group -> group.without().isEmpty());
         if (areAllThere && running.stream().allMatch(group -> group.identity() instanceof Identity.ByPosition)) {
             return;
@@ -142,7 +142,7 @@ public final class NodeTable {
     /** The identities of all nodes of an algorithm, including identities by position. */
     public ImmutableMap<Address, Object> identitiesOf(AlgorithmDefinition<?, ?, ?> algorithm) {
         ImmutableMap.Builder<Address, Object> all = ImmutableMap.builder();
-        algorithm.identity().map(ConfigSchema::of).ifPresent(schema -> {
+        algorithm.identity().map(IdentitySchema::new).ifPresent(schema -> {
             long position = 1;
             for (Address node : scenario.deployment(algorithm).nodes()) {
                 Object given = identities.get(node);
