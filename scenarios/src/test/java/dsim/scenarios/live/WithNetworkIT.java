@@ -183,6 +183,18 @@ class WithNetworkIT {
         assertEquals(isEarly, live.get("answer").toString().contains("for longer"));
     }
 
+    @Test
+    void endsByItselfWhenAScenarioWithoutAPlanIsQuiescent() throws IOException {
+        JsonNode live = live("""
+    stop: {when: quiescent}
+    nodes: {p: {run: chang-roberts, count: 4}}
+    expect: [{finally: leader-agreed}]
+    """, "--for 2min");
+
+        assertEquals("pass", live.get("verdict").asString());
+        assertTrue(live.required("virtualNanos").asLong() < 120e9);
+    }
+
     /** Without a plan, the host does not watch for quiescence. So it cannot know that the nodes had more to do. */
     @Test
     void doesNotBlameTheEndOfARunThatWasNotWatchedForQuiescence() throws IOException {
@@ -190,7 +202,7 @@ class WithNetworkIT {
     stop: {when: quiescent}
     nodes: {p: {run: bully, count: 1}}
     expect: [{finally: two-leaders}]
-    """, "--for 200ms");
+    """, "--as-planned=false --for 200ms");
 
         assertEquals("fail", live.get("verdict").asString());
         assertFalse(live.get("answer").toString().contains("for longer"));
