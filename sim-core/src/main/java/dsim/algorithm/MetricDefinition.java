@@ -11,12 +11,24 @@ import java.util.function.Supplier;
  * @param doc what it counts or measures, in one line
  * @param unit of the metric's value
  * @param metric creates the metric of a run, from the shared aggregates of that run
+ * @param isFormula whether the metric is a prediction, which a sweep draws as a dashed line in its first chart
  */
-public record MetricDefinition(String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric) {
+public record MetricDefinition(
+        String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric, boolean isFormula) {
+
+    /// Creates the definition of a metric that is measured, and is no formula.
+    public MetricDefinition(String name, String doc, Unit unit, Function<SharedAggregates, Metric> metric) {
+        this(name, doc, unit, metric, false);
+    }
 
     /** Creates the definition of a metric that receives the events itself, and uses no aggregate. */
     public MetricDefinition(String name, String doc, Unit unit, Supplier<Metric> metric) {
         this(name, doc, unit, _ -> metric.get());
+    }
+
+    /// This metric as a formula.
+    public MetricDefinition asFormula() {
+        return new MetricDefinition(name, doc, unit, metric, true);
     }
 
     /** The unit of a metric. Bounds on durations, ratios and sizes have to be written with a unit. */

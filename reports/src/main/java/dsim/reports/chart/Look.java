@@ -32,6 +32,11 @@ record Look(Colour colour, String dash, String outline) {
         return new Look(other, dash, outline);
     }
 
+    /// This style with a dashed line.
+    Look dashed() {
+        return new Look(colour, DASHES[1], outline);
+    }
+
     /** Draws a line. */
     void path(Svg svg, Pen pen, String path) {
         svg.element("path", "class", pen, "d", path, "stroke", colour, "stroke-dasharray", dash);

@@ -29,7 +29,11 @@ final class SweepLabels {
     String path(String path) {
         Matcher setting = OF_GROUP.matcher(path);
         if (!setting.matches()) {
-            return path.equals("stop.at") ? "length of the run" : path.replace('.', ' ');
+            return switch (path) {
+                case "stop.at" -> "length of the run";
+                case "network.topology" -> "topology";
+                default -> path.replace('.', ' ');
+            };
         }
         String words = switch (setting.group(2)) {
             case "count" -> NODES;
