@@ -17,6 +17,9 @@ final class ValueText {
 
     private static final int NANO_DIGITS = 9;
 
+    /// A smaller estimate is written with an exponent, because its decimals would be little more than zeros.
+    private static final double TINY = 1e-6;
+
     private ValueText() {}
 
     /** The readable form with unit. */
@@ -55,7 +58,11 @@ final class ValueText {
         }
         double nearer = StrictMath.min(estimate.mean() - estimate.low(), estimate.high() - estimate.mean());
         double scale = nearer > half / 1000 ? nearer : half;
-        int decimals = (int) Math.clamp(1 - StrictMath.floor(StrictMath.log10(scale)), 0, 9);
+        if (StrictMath.abs(estimate.mean()) < TINY && half < TINY) {
+            return Numbers.significant(estimate.mean(), 3) + " (" + Numbers.significant(estimate.low(), 3) + " to "
+                    + Numbers.significant(estimate.high(), 3) + ")";
+        }
+        int decimals = (int) StrictMath.max(0, StrictMath.min(9, 1 - StrictMath.floor(StrictMath.log10(scale))));
         boolean isSymmetric = StrictMath.abs(estimate.low() + half - estimate.mean()) <= half / 100;
         return Numbers.grouped(estimate.mean(), decimals)
                 + (isSymmetric

@@ -29,6 +29,17 @@ public record Measured(
         return !parts.isEmpty() && Iterables.all(parts.keySet(), part -> Doubles.tryParse(part) != null);
     }
 
+    /// The digits after the point with which a metric is shown. A tiny number keeps two significant digits.
+    ///
+    /// Internal: may change in any release.
+    public static int decimals(double number) {
+        if (number == StrictMath.rint(number)) {
+            return 0;
+        }
+        double size = Math.abs(number);
+        return size < 0.001 ? 1 - (int) StrictMath.floor(StrictMath.log10(size)) : 3;
+    }
+
     static Measured of(MetricDefinition.Unit unit, Metric metric) {
         Measurement now = metric.measurement();
         return new Measured(unit, now.samples(), now.value(), now.isParted(), now.parts());

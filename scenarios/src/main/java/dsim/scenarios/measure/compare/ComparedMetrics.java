@@ -113,7 +113,7 @@ public record ComparedMetrics(ImmutableList<Pair> pairs) {
         }
         return new Value.Quantity(
                 value.getAsDouble(),
-                value.getAsDouble() % 1 == 0 ? 0 : 3,
+                Measured.decimals(value.getAsDouble()),
                 metric.unit().symbol());
     }
 

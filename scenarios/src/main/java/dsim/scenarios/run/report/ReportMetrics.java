@@ -111,7 +111,7 @@ record ReportMetrics(RunResult result, World world) {
     }
 
     private static Value.Quantity number(double number, String unit) {
-        return new Value.Quantity(number, number == StrictMath.rint(number) ? 0 : 3, unit);
+        return new Value.Quantity(number, Measured.decimals(number), unit);
     }
 
     /** All metrics, and then the results of a live command, one value per row. */
