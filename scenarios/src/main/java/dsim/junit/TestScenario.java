@@ -8,6 +8,7 @@ import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.compile.Untested;
+import dsim.scenarios.compile.nodes.NodeGroups;
 import dsim.scenarios.hunt.AimedFaults;
 import dsim.scenarios.hunt.shrink.Variations;
 import dsim.scenarios.model.Scenario;
@@ -20,11 +21,14 @@ import dsim.scenarios.run.report.RunReport;
 import dsim.scenarios.run.seeds.Judgement;
 import dsim.scenarios.run.seeds.PlannedFaultsOnly;
 import dsim.scenarios.run.text.RunText;
+import dsim.scenarios.yaml.CodeUse;
 import dsim.scenarios.yaml.ResourceLoader;
 import dsim.trace.TraceSink;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -67,19 +71,33 @@ record TestScenario(
                 return true;
             }
         };
-        ParseResult reading = new ScenarioReader(algorithms).read(file, files, Overrides.none());
+        ParseResult reading = new ScenarioReader(algorithms).read(file, files.with(CodeUse.RUN), Overrides.none());
         boolean hasPrograms = reading.orThrow().hasPrograms();
         ScenarioDraft draft = (varies
                         ? Variations.drawn(reading)
                         : reading.draft().orElseThrow())
-                .withPaths(path -> Path.of(path).toAbsolutePath().normalize().toString());
+                .withPaths(path -> Path.of(path).toAbsolutePath().normalize().toString())
+                .edited(tree -> NodeGroups.withPaths(tree, path -> absolute(test, path)));
         return new TestScenario(
                 hasPrograms ? draft.compile().orElseThrow() : reading.orThrow(),
-                hasPrograms ? draft.text() : reading.definition().orElseThrow(),
+                hasPrograms || NodeGroups.areIn(reading.orThrow())
+                        ? draft.text()
+                        : reading.definition().orElseThrow(),
                 draft,
                 varies && hasPrograms,
                 PlannedFaultsOnly.of(reading),
                 PlannedFaultsOnly.untestedIn(reading));
+    }
+
+    /// The path of a Java file from any directory, unless the file lies in a jar.
+    private static String absolute(Class<?> test, String path) {
+        URL resource = test.getResource(path);
+        if (resource == null) {
+            return Path.of(path).toAbsolutePath().normalize().toString();
+        }
+        return resource.getProtocol().equals("file")
+                ? Path.of(URI.create(resource.toString())).toString()
+                : path;
     }
 
     /** Judges a seed. The result is empty if the thread is interrupted. */

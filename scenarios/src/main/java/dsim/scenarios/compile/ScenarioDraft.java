@@ -3,6 +3,7 @@ package dsim.scenarios.compile;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dsim.fault.FaultSchedule;
+import dsim.scenarios.compile.nodes.NodeGroups;
 import dsim.scenarios.compile.nodes.ProgramPaths;
 import dsim.scenarios.model.ExpectationSpec;
 import dsim.scenarios.model.Scenario;
@@ -199,9 +200,17 @@ public final class ScenarioDraft {
                 + (fault.isRandom() ? ", random: true" : "") + (mayBeIdle ? ", may-be-idle: true}" : "}"));
     }
 
-    /** The scenario as compact YAML. */
+    /// The scenario as compact YAML. It has no hashes of Java files, so a saved text runs the files as they are then.
     public String text() {
-        Tree.Mapping sorted = tree.copy();
+        return text(NodeGroups.unpinned(tree.copy()));
+    }
+
+    /// Like [#text()], with the hashes. Within this command, it gives the same run even if a Java file has changed.
+    public String pinnedText() {
+        return text(tree.copy());
+    }
+
+    private String text(Tree.Mapping sorted) {
         sorted.sort(keys);
         return ResolvedText.compact(sorted);
     }

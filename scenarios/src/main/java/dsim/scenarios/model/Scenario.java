@@ -72,7 +72,8 @@ public record Scenario(
     }
 
     /**
-     * The scenario that a text describes, as a scenario file does. It can run all algorithms on the class path.
+     * The scenario that a text describes, as a scenario file does. It can run all algorithms on the class path, and
+     * Java files, whose paths start in the working directory.
      *
      * @param yaml the content of a scenario file; unless it states a name, it is named {@code scenario}
      * @throws IllegalArgumentException if anything is wrong; the message reports all errors with their positions

@@ -52,7 +52,10 @@ public final class FailureAdvice {
         Seed seed = result.scenario().seed();
         List<String> words = Lists.newArrayList("hunt", saved, "--seeds", seed + ".." + seed);
         if (result.scenario().hasPrograms()) {
-            words.addAll(List.of("--no-variations", Consent.OPTION));
+            words.add("--no-variations");
+        }
+        if (Consent.isNeededFor(result.scenario())) {
+            words.add(Consent.OPTION);
         }
         return workspace.call().with(words);
     }

@@ -13,6 +13,7 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.storage.Origin;
 import dsim.scenarios.storage.StoredRecord;
 import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.CodeUse;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.ResolvedText;
 import dsim.scenarios.yaml.Tree;
@@ -42,6 +43,7 @@ public final class RecordExport {
      */
     private final Optional<Path> home;
 
+    private final SavedCode code;
     private final StringBuilder notes = new StringBuilder();
 
     /**
@@ -59,6 +61,8 @@ public final class RecordExport {
             throw new BrokenRecordException("the record was modified");
         }
         this.definition = origin.definition(plan.definition());
+        this.code = SavedCode.find(workspace, given, definition);
+        code.admitTo(workspace, CodeUse.READ);
         this.home = origin.programs().isEmpty()
                 ? Optional.empty()
                 : RecordedRun.directoryOfPrograms(workspace, given, FILE, definition, origin);
@@ -80,7 +84,10 @@ public final class RecordExport {
         } else if (stored.origin().programs().isPresent()) {
             note("a record does not contain its programs: let each 'folder' in the scenario say where they are");
         }
-        return notes + ResolvedText.compact(scenario);
+        if (!code.isComplete()) {
+            note("the Java file that has run is missing or has changed: let 'run' in the scenario say where it is");
+        }
+        return notes + ResolvedText.compact(code.forExport(scenario, directory));
     }
 
     public static String seenFrom(Path directory, Path target) {

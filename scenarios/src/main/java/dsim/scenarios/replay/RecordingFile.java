@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The recording of a live run, of which only the first line has been read. */
-public record RecordingFile(Workspace workspace, Path path, Recording header, Scenario scenario) {
+public record RecordingFile(Workspace workspace, Path path, Recording header, Scenario scenario, SavedCode code) {
 
     /**
      * A scenario that imitates a live run.
@@ -34,11 +34,13 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
      */
     public record Model(String yaml, ImmutableList<String> omitted, boolean isCut, RunResult live) {}
 
-    public static RecordingFile open(Workspace workspace, Path path) throws BrokenRecordException, IOException {
+    public static RecordingFile open(Workspace workspace, Path path, Consent consent)
+            throws BrokenRecordException, IOException {
         try (Reader text = reader(path)) {
             Recording header = Recording.read(text, workspace.build());
+            SavedCode code = SavedCode.admit(workspace, path, header.plan().definition(), consent);
             return new RecordingFile(
-                    workspace, path, header, ReplayedRecording.scenario(header, workspace.algorithms()));
+                    workspace, path, header, ReplayedRecording.scenario(header, workspace.algorithms()), code);
         }
     }
 

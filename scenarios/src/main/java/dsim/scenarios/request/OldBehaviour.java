@@ -74,9 +74,7 @@ public record OldBehaviour(Request request, ImmutableMap<String, String> correct
     /** The command that runs the {@link #corrected} request. */
     public Command command() {
         SavedSource saved = (SavedSource) request.source();
-        return saved.workspace
-                .call()
-                .with(corrected().command(new Consent(saved.scenario().hasPrograms())));
+        return saved.workspace.call().with(corrected().command(new Consent(Consent.isNeededFor(saved.scenario()))));
     }
 
     /** Says what is old, and which options correct it. */

@@ -2,14 +2,20 @@ package dsim.scenarios.request;
 
 import dsim.scenarios.live.recording.ReplayedRecording;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.replay.Consent;
 import dsim.scenarios.replay.Divergence;
 import dsim.scenarios.replay.RecordingFile;
+import dsim.scenarios.replay.SavedCode;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.ResolvedText;
+import dsim.scenarios.yaml.Tree;
+import dsim.scenarios.yaml.YamlText;
 import dsim.trace.TraceSink;
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The recording of a live run. A changed run simulates its model. */
 public final class RecordingSource extends SavedSource {
@@ -17,9 +23,9 @@ public final class RecordingSource extends SavedSource {
     private final Supplier<RecordingFile> file;
     private final Supplier<RecordingFile.Model> model;
 
-    RecordingSource(Workspace workspace, String argument, Path path) {
-        super(workspace, argument);
-        this.file = once(() -> RecordingFile.open(workspace, path));
+    RecordingSource(Workspace workspace, String argument, Path path, Consent consent) {
+        super(workspace, argument, consent);
+        this.file = once(() -> RecordingFile.open(workspace, path, consent));
         this.model = once(() -> announced(file.get().model()));
     }
 
@@ -41,12 +47,21 @@ public final class RecordingSource extends SavedSource {
 
     @Override
     public String yaml() {
-        return model().yaml();
+        SavedCode code = file.get().code();
+        return withPaths(model().yaml(), tree -> code.withPathsToOriginals(tree, workspace.directory()));
     }
 
     @Override
     String export(Path directory) {
-        return usable(() -> file.get().model().yaml());
+        SavedCode code = file.get().code();
+        return withPaths(usable(() -> file.get().model().yaml()), tree -> code.forExport(tree, directory));
+    }
+
+    /// Changes the paths of the model's Java files. A model without such files keeps its layout.
+    private String withPaths(String yaml, UnaryOperator<Tree.Mapping> change) {
+        return file.get().code().isEmpty()
+                ? yaml
+                : ResolvedText.compact(change.apply(YamlText.mapping(yaml).orElseThrow()));
     }
 
     @Override

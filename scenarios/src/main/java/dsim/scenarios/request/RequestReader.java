@@ -13,6 +13,7 @@ import dsim.scenarios.schema.ValueTypes;
 import dsim.scenarios.workspace.InputFile;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.Tree;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +47,10 @@ public final class RequestReader {
         RunSource source = request.source();
         return InputFile.parsed(request.name(), () -> compiler.read(source.file(), source.files(), request.overrides()))
                 .withSetAside(source.setAside());
+    }
+
+    Optional<Tree.Mapping> tree(Request request) {
+        return compiler.tree(request.source().file(), request.source().files(), request.overrides());
     }
 
     /** In a grid, an added fault need not suit every point, so it is not compared with the starts and the workload. */

@@ -1,6 +1,7 @@
 package dsim.scenarios.request;
 
 import com.google.common.base.Suppliers;
+import dsim.scenarios.replay.Consent;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.workspace.IoErrors;
 import dsim.scenarios.workspace.UsageException;
@@ -23,10 +24,12 @@ public abstract sealed class SavedSource implements RunSource, RepeatableRun per
     }
 
     final Workspace workspace;
+    final Consent consent;
     private final String argument;
 
-    SavedSource(Workspace workspace, String argument) {
+    SavedSource(Workspace workspace, String argument, Consent consent) {
         this.workspace = workspace;
+        this.consent = consent;
         this.argument = argument;
     }
 
@@ -48,7 +51,8 @@ public abstract sealed class SavedSource implements RunSource, RepeatableRun per
 
     @Override
     public ResourceLoader files() {
-        return Resolver.folderWith(workspace, file(), yaml().getBytes(StandardCharsets.UTF_8));
+        return Resolver.folderWith(workspace, file(), yaml().getBytes(StandardCharsets.UTF_8))
+                .with(consent.codeUse());
     }
 
     <T> T usable(Reading<T> reading) {

@@ -68,7 +68,9 @@ final class SimulationDriver {
     private Ending advance(Simulation simulation) {
         Optional<Duration> period = scenario.stop().at();
         boolean isIdle = true;
-        if (period.isEmpty()) {
+        if (period.isEmpty() && scenario.stop().latest().isPresent()) {
+            isIdle = simulation.runUntilQuiescent(scenario.stop().latest().get());
+        } else if (period.isEmpty()) {
             simulation.runUntilQuiescent();
         } else if (stopsAtFailure && failsEarly(simulation, period.get())) {
             return Ending.AT_FAILURE;

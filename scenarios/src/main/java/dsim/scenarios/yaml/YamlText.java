@@ -124,6 +124,14 @@ public final class YamlText {
         return new YamlText(origin, end, origin.text().codePointCount(0, before), diagnostics).read();
     }
 
+    /// Parses YAML within another text, such as a Java file.
+    ///
+    /// @param yaml with blank lines and indentation, so that each character has its position in `origin`
+    /// @return empty if the text is invalid YAML, which is reported, or has no content
+    public static Optional<Tree> readPart(Source origin, String yaml, Diagnostics diagnostics) {
+        return new YamlText(origin, yaml, 0, diagnostics).read();
+    }
+
     private Optional<Tree> read() {
         LoadSettings settings = LoadSettings.builder()
                 .setCodePointLimit(Integer.MAX_VALUE) // the size of a file is checked before

@@ -19,7 +19,7 @@ class RecordingFileTest {
     /** A full model ends the replay in this way. The recording has a step at 1.994 s, and its only cycle begins at 2.230 s. */
     @Test
     void aReplayThatEndsEarlyCountsNothingLater() throws Exception {
-        RecordingFile file = RecordingFile.open(Shell.in(Path.of("")).console(), MARKET);
+        RecordingFile file = RecordingFile.open(Shell.in(Path.of("")).console(), MARKET, new Consent(false));
         AtomicLong now = new AtomicLong();
 
         ReplayedRecording cut = file.replay(

@@ -8,11 +8,13 @@ import dsim.scenarios.compile.Overrides;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioReader;
 import dsim.scenarios.compile.Untested;
+import dsim.scenarios.compile.nodes.NodeGroups;
 import dsim.scenarios.compile.nodes.ProgramPaths;
 import dsim.scenarios.grade.StudentFiles;
 import dsim.scenarios.grade.Submission;
 import dsim.scenarios.grade.roster.ClassList;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.registry.NodeSource;
 import dsim.scenarios.request.RequestReader;
 import dsim.scenarios.request.Resolver;
 import dsim.scenarios.workspace.IoErrors;
@@ -50,12 +52,26 @@ final class StudentFolders {
             throw new UsageException(
                     "'" + file + "' is no scenario file: expected SCENARIO, and then the folders of the students");
         }
+        refuseJavaFiles(console, file, overrides);
         this.console = console;
         this.file = file;
         this.overrides = overrides;
         this.list = list.values().isEmpty() ? list : list.withGroups(groupsIn(console, file, overrides));
         this.errors = new RequestReader(console, new ScenarioReader(console.algorithms()));
         this.groups = new StudentGroups(console.directory(), file, reference);
+    }
+
+    /// The nodes of a Java file run in dsim's own process, where one student's code could harm the marks of the others.
+    private static void refuseJavaFiles(Console console, String file, Overrides overrides) {
+        boolean runsFile = NodeSource.isPath(file)
+                || ScenarioReader.merged(file, new StudentFiles(console.directory(), "."), overrides)
+                        .filter(scenario -> !NodeGroups.in(scenario).isEmpty())
+                        .isPresent();
+        if (runsFile) {
+            throw new UsageException(
+                    "'grade' does not take Java files that extend Node, because one student's endless"
+                            + " loop or full heap could harm the others. Give each student's file to 'dsim run' or 'dsim hunt'");
+        }
     }
 
     private static Set<String> groupsIn(Console console, String file, Overrides overrides) {

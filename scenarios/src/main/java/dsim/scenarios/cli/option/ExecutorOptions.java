@@ -3,6 +3,7 @@ package dsim.scenarios.cli.option;
 import dsim.scenarios.cli.cluster.SparkConnection;
 import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.cli.console.Interruption;
+import dsim.scenarios.compile.nodes.NodeGroups;
 import dsim.scenarios.model.Scenario;
 import dsim.scenarios.run.cluster.Cluster;
 import dsim.scenarios.run.cluster.ClusterExecutor;
@@ -47,6 +48,10 @@ public final class ExecutorOptions {
     public RunExecutor open(Console console, Scenario scenario, Interruption interruption) {
         if (cluster.isEmpty()) {
             return new LocalExecutor(jobs.count(scenario), interruption);
+        } else if (NodeGroups.areIn(scenario)) {
+            throw new UsageException(
+                    "a cluster cannot run a Java file: remove --on, or move the algorithm into a project"
+                            + " that 'dsim new algorithm' creates");
         }
         Cluster connected = new SparkConnection(console, cluster.get()).open();
         interruption.stops(connected::close);

@@ -8,6 +8,7 @@ import dsim.scenarios.cli.console.Console;
 import dsim.scenarios.compile.Changes;
 import dsim.scenarios.compile.ParseResult;
 import dsim.scenarios.compile.ScenarioDraft;
+import dsim.scenarios.compile.nodes.NodeGroups;
 import dsim.scenarios.show.playground.PlaygroundPage;
 import dsim.scenarios.workspace.UsageException;
 import picocli.CommandLine.Option;
@@ -55,6 +56,9 @@ public final class PlaygroundOption {
     private static PlaygroundPage page(Console console, ParseResult scenario) {
         if (scenario.orThrow().hasPrograms()) {
             throw new UsageException("programs cannot run in a browser: remove --live");
+        } else if (NodeGroups.areIn(scenario.orThrow())) {
+            throw new UsageException(
+                    "a browser cannot compile a Java file: remove --live. The page still plays the run");
         }
         ImmutableSet<String> algorithms = scenario.orThrow().algorithms().stream()
                 .map(AlgorithmDefinition::name)

@@ -8,7 +8,8 @@ public final class ProgramConsent {
 
     @Option(
             names = Consent.OPTION,
-            description = "Allows dsim to run the programs that a record names. They run with your rights.")
+            description =
+                    "Allows dsim to run the programs and Java files that a record names. They run with your rights.")
     private boolean isGiven;
 
     public Consent get() {

@@ -83,6 +83,8 @@ public final class NodesFormat extends ValueType<ImmutableList<Group>> {
         if (declared.size() < mapping.entries().size()) {
             scope.setIncomplete();
         }
+        NodeGroups.refuseEqualNames(
+                declared.stream().map(DeclaredGroup::mapping).toList(), scope);
         if (ProgramFormat.hasPrograms(scope)
                 && declared.stream().mapToLong(DeclaredGroup::size).sum() > ProgramFormat.NODES_MAX) {
             return scope.refuse(

@@ -6,11 +6,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
 import dsim.node.Behaviour;
-import dsim.reports.table.MalformedTextException;
 import dsim.reports.table.SavedText;
 import dsim.scenarios.program.ProgramSettings.Edition;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -40,12 +38,7 @@ final class JavaSourceFile extends SimpleJavaFileObject {
         if (!edition.has(Behaviour.DETECTED_SOURCE_ENCODING)) {
             return SavedText.unmarked(new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : ISO_8859_1));
         }
-        try {
-            return SavedText.decode(bytes);
-        } catch (MalformedTextException e) { // if it is no source at all, the compiler names the file
-            return SavedText.unmarked(
-                    new String(bytes, Utf8.isWellFormed(bytes) ? UTF_8 : Charset.forName("windows-1252")));
-        }
+        return SavedText.decodeJava(bytes);
     }
 
     static boolean isSource(String name) {

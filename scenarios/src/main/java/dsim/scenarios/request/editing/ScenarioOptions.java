@@ -7,11 +7,14 @@ import dsim.actor.Address;
 import dsim.algorithm.AlgorithmDefinition;
 import dsim.scenarios.compile.Edit;
 import dsim.scenarios.compile.ShortOption;
+import dsim.scenarios.compile.nodes.NodeGroups;
+import dsim.scenarios.registry.NodeFile;
 import dsim.scenarios.request.Grid;
 import dsim.scenarios.request.Request;
 import dsim.scenarios.request.Setting;
 import dsim.scenarios.workspace.UsageException;
 import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.FlowText;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.ValueList;
@@ -85,9 +88,25 @@ public final class ScenarioOptions {
         return places().filter(place -> place.parameter().name().equals(name)).toList();
     }
 
+    /// The algorithm of a group. The options of a Java file with errors are unknown, so this reports those errors.
+    private Optional<AlgorithmDefinition<?, ?, ?>> algorithmOf(Tree.Mapping group) {
+        if (!NodeGroups.runsFile(group)) {
+            return group.text("run").flatMap(workspace.algorithms()::algorithm);
+        }
+        Optional<NodeFile> file = NodeGroups.load(
+                group.copy(),
+                workspace.algorithms().nodeFiles(),
+                request.source().files(),
+                new Diagnostics());
+        if (file.isEmpty()) {
+            request.reader().report(request.read());
+        }
+        return file.map(NodeFile::algorithm);
+    }
+
     private Stream<Place> places() {
         return scenario.mappingsIn("nodes").entrySet().stream()
-                .flatMap(group -> group.getValue().text("run").flatMap(workspace.algorithms()::algorithm).stream()
+                .flatMap(group -> algorithmOf(group.getValue()).stream()
                         .flatMap(algorithm -> ParamOption.of(algorithm.config()).stream()
                                 .map(parameter -> new Place(algorithm, group.getKey(), parameter))));
     }

@@ -3,6 +3,7 @@ package dsim.scenarios.run.record;
 import com.google.common.collect.Iterators;
 import com.google.common.io.MoreFiles;
 import dsim.reports.table.SavedText;
+import dsim.scenarios.registry.NodeSource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The directory with the record of one run: {@code run.json}, and optionally {@code events.jsonl}. Files are written
- * atomically.
+ * The directory with the record of one run: {@code run.json}, a copy of each Java file that the nodes run, and
+ * optionally {@code events.jsonl}. Files are written atomically.
  *
  * @param directory the directory, which need not exist
  */
@@ -139,10 +140,19 @@ public record RecordFolder(Path directory) {
     public boolean writeIfAbsent(String record) throws IOException {
         Files.createDirectories(directory);
         removeAbandoned();
-        Path half = half(directory, RUN);
+        return writeIfAbsent(RUN, record);
+    }
+
+    /// Writes the copy of a Java file beside the record, unless the directory has a file of that name.
+    public void copyIfAbsent(NodeSource source) throws IOException {
+        writeIfAbsent(source.fileName(), source.text());
+    }
+
+    private boolean writeIfAbsent(String name, String text) throws IOException {
+        Path half = half(directory, name);
         try {
-            Files.writeString(half, record, StandardCharsets.UTF_8);
-            publish(half, directory.resolve(RUN));
+            Files.writeString(half, text, StandardCharsets.UTF_8);
+            publish(half, directory.resolve(name));
             return true;
         } catch (FileAlreadyExistsException _) {
             return false;
