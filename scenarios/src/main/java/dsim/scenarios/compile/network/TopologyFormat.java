@@ -17,6 +17,7 @@ import dsim.scenarios.model.Topology;
 import dsim.scenarios.model.Topology.Graph;
 import dsim.scenarios.model.Topology.Link;
 import dsim.scenarios.model.Topology.Shape;
+import dsim.scenarios.registry.NodeSource;
 import dsim.scenarios.schema.Parameter;
 import dsim.scenarios.schema.Parameters;
 import dsim.scenarios.schema.RecordType;
@@ -180,7 +181,7 @@ public final class TopologyFormat {
             return;
         }
         Optional<Group> other = groups.stream()
-                .filter(group -> !group.algorithm().name().endsWith(".java"))
+                .filter(group -> !NodeSource.isPath(group.algorithm().name()))
                 .findFirst();
         int nodes = groups.stream().mapToInt(group -> group.count().orElse(1)).sum();
         if (other.isPresent()) {
