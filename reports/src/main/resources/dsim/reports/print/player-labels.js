@@ -7,8 +7,9 @@ const MARK_RADIUS = 5;
  * Finds room for the labels of a stage: beside their nodes, away from a centre if possible, and clear of nodes and earlier labels.
  *
  * @param discs the nodes, each with its point
+ * @param links the ends of links, which a label covers only if it has no other place
  */
-function createLabelRoom(discs, radius, width, height) {
+function createLabelRoom(discs, radius, width, height, links) {
   const LINE = 14, DIRECTIONS = [[0, -1], [0, 1], [1, 0], [-1, 0], [0.7, -0.7], [-0.7, -0.7], [0.7, 0.7], [-0.7, 0.7]];
   const taken = [];
 
@@ -16,12 +17,18 @@ function createLabelRoom(discs, radius, width, height) {
   const touches = (box, [x, y]) =>
     Math.hypot(Math.max(0, Math.abs(x - box.x) - box.half), Math.max(0, Math.abs(y - box.y) - box.high + 1)) < radius;
 
+  /** A line misses a box if it ends before the box on one axis, or if all corners of the box lie on one side of it. */
+  const crosses = (box, [[ax, ay], [bx, by]]) =>
+    Math.abs(box.x - (ax + bx) / 2) < box.half + Math.abs(bx - ax) / 2 && Math.abs(box.y - (ay + by) / 2) < box.high + Math.abs(by - ay) / 2
+        && Math.abs((bx - ax) * (box.y - ay) - (by - ay) * (box.x - ax)) < box.half * Math.abs(by - ay) + box.high * Math.abs(bx - ax);
+
   /** Takes the first free place beside a point. */
   function take(half, high, [x, y], distance, [centreX, centreY]) {
     const outwards = ([dx, dy]) => dx * (x - centreX) + dy * (y - centreY);
-    for (const [dx, dy] of [...DIRECTIONS].sort((a, b) => outwards(b) - outwards(a))) {
-      const box = {half, high, y: y + dy * distance + Math.sign(dy) * high,
-        x: Math.max(half + 1, Math.min(width - half - 1, x + dx * distance + Math.sign(dx) * half))};
+    const boxes = [...DIRECTIONS].sort((a, b) => outwards(b) - outwards(a)).map(([dx, dy]) => ({half, high,
+      x: Math.max(half + 1, Math.min(width - half - 1, x + dx * distance + Math.sign(dx) * half)), y: y + dy * distance + Math.sign(dy) * high}));
+    const clear = boxes.filter(box => !links.some(link => crosses(box, link)));
+    for (const box of new Set([...clear, ...boxes])) {
       if (box.y >= high && box.y <= height - high && !taken.some(other => overlaps(box, other))
           && !discs.some(disc => touches(box, disc.point))) {
         taken.push(box);

@@ -232,7 +232,9 @@ function createStage(canvas) {
       flight.point = pointOnWay(flight, flight.share);
       if (!flight.content) byType[flight.type].push(flight);
     }
-    const inFocus = moment.flights.filter(flight => flight.content), place = createLabelRoom(moment.nodes, radius, width, geometry.height);
+    const inFocus = moment.flights.filter(flight => flight.content);
+    const links = run.scene.hasTopology && moment.links.length <= FEW_LINKS ? moment.links : [];
+    const place = createLabelRoom(moment.nodes, radius, width, geometry.height, links.map(ends => ends.map(node => moment.nodes[node].point)));
     drawNetwork();
     drawTrail();
     byType.forEach((flights, type) => flights.length && drawFlights(type, flights));

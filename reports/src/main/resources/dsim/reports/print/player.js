@@ -218,7 +218,7 @@ function createPlayer(parent, colours, onTime) {
     run.positions = new Map(run.nodes.map((name, node) => [name, node]));
     run.startTimes = [];
     run.changes.forEach(event => run.startTimes[run.node[event]] ??= run.time[event]);
-    run.rumours = run.scene.links.length ? findRumours(run) : [];
+    run.rumours = run.scene.links.length && !run.scene.hasTopology ? findRumours(run) : [];
     run.rows = nodesWithRows(run);
     root.style.setProperty('--rows', footHeight(run) + 'px');
     root.classList.toggle('wide', run.scene.width > 1300 && run.scene.places.length > 3 || run.scene.cuts.some(cut => cut.isPartition));

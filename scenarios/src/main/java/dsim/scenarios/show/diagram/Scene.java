@@ -7,6 +7,7 @@ import dsim.actor.Address;
 import dsim.algorithms.lab.Terms;
 import dsim.reports.print.PlainText;
 import dsim.scenarios.model.Group;
+import dsim.scenarios.model.Topology;
 import dsim.scenarios.registry.Labs;
 import dsim.scenarios.run.RunResult;
 import dsim.scenarios.run.trail.Trail;
@@ -57,6 +58,9 @@ final class Scene {
     private final Map<String, String> shownNames = new HashMap<>();
     private final boolean hasPrograms;
 
+    /// Whether the links come from the scenario. Otherwise they are an overlay, in which the player looks for rumours.
+    private final boolean hasTopology;
+
     Scene(SpaceTimeRecorder recorded, RunResult result, NodeNames names) {
         this.trail = result.trail();
         this.recorded = recorded;
@@ -65,6 +69,7 @@ final class Scene {
         Terms terms = Labs.termsOf(result.scenario());
         result.scenario().nodes().limit(NODES_MAX).forEach(node -> shownNames.put(node.host(), terms.nameOf(node)));
         this.hasPrograms = result.scenario().hasPrograms();
+        this.hasTopology = result.scenario().network().topology() != Topology.Shape.COMPLETE;
         this.nodes = names.all.subList(0, Math.min(NODES_MAX, names.all.size()));
         this.layout = new StageLayout(nodes, systems(result), NodeStyles.turns(recorded.appearances, names), result);
         this.cuts = Cut.of(result);
@@ -178,6 +183,7 @@ final class Scene {
                 .put("trail", trail.stream().map(this::json).toList())
                 .put("onset", onsetNanos)
                 .put("hasPrograms", hasPrograms)
+                .put("hasTopology", hasTopology)
                 .put("hasNews", !recorded.appearances.news.isEmpty())
                 .put("steps", recorded.appearances.steps.json())
                 .put("hasMoreSteps", recorded.appearances.steps.isFull())
