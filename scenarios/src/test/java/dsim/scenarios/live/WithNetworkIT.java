@@ -195,6 +195,16 @@ class WithNetworkIT {
         assertTrue(live.required("virtualNanos").asLong() < 120e9);
     }
 
+    @Test
+    void endsAtItsTimeLimitIfItIsNeverQuiescent() throws IOException {
+        JsonNode live = live("""
+    stop: {when: quiescent, at-most: 300ms}
+    nodes: {p: {run: raft, count: 1}}
+    """, "--seed 1");
+
+        assertTrue(live.required("virtualNanos").asLong() >= 300e6);
+    }
+
     /** Without a plan, the host does not watch for quiescence. So it cannot know that the nodes had more to do. */
     @Test
     void doesNotBlameTheEndOfARunThatWasNotWatchedForQuiescence() throws IOException {
