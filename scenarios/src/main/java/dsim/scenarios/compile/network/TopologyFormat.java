@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import dsim.document.Numbers;
@@ -129,7 +128,7 @@ public final class TopologyFormat {
         if (groups.size() != 1) {
             return;
         }
-        Tree.Mapping group = Iterables.getOnlyElement(groups);
+        Tree.Mapping group = groups.iterator().next();
         String size = Integer.toString(names.items().size());
         boolean isTyped = group.value(COUNT)
                 .filter(count -> count.place().origin().kind() == Source.Kind.COMMAND_LINE)
