@@ -35,6 +35,25 @@ class TestScenarioTest {
     }
 
     @Test
+    void runsAJavaFileWithItsChecks(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("Odd.java"), """
+            record Ping() {}
+            class Odd extends dsim.algorithm.Node<Ping> {
+                public void onStart() {}
+                public void onMessage(dsim.actor.Address from, Ping ping) {}
+                @Finally boolean isNotFirst() { return !isFirst(); }
+            }
+            """);
+        TestScenario test =
+                TestScenario.read(getClass(), file.toString(), /* varies= */ false, AlgorithmRegistry.ofClassPath());
+        Judgement judgement = test.judge(test.scenario().seed()).orElseThrow();
+
+        AssertionError failure = assertThrows(AssertionError.class, () -> test.requirePassed(judgement));
+
+        assertTrue(String.valueOf(failure.getMessage()).startsWith("finally is-not-first"), failure.getMessage());
+    }
+
+    @Test
     void reportsAnExceptionInsteadOfTheCheckThatItCutsShort(@TempDir Path directory) throws IOException {
         Algorithm<?, ?, ?> algorithm = Algorithm.<Config, Ping, String>named(
                         "thrower", Config.class, Ping.class, (_, _) -> new Thrower())

@@ -14,26 +14,28 @@ import java.util.Optional;
 /// The scenario that a Java file stands for: the usual scenario, changed by `@Node.Scenario`.
 final class NodeScenario {
 
-    private static final String USUAL = """
-            stop: {when: quiescent}
-            network: {latency: 5ms..20ms}
-            nodes: {n: {run: %s, count: 8}}
-            measure: [messages.sent]
-            """;
-
     private NodeScenario() {}
 
     /// Returns the scenario; empty if the annotation has errors, which are reported.
     ///
     /// @param source the file with the path by which the user has named it
     static Optional<Tree.Mapping> of(NodeSource source, NodeFile file, Diagnostics diagnostics) {
-        Source usual = Source.java(source.path(), USUAL.formatted(FlowText.scalar(source.path(), true)));
+        Source usual = Source.java(source.path(), usual(source.path()));
         Tree.Mapping scenario = (Tree.Mapping) YamlText.read(usual, diagnostics).orElseThrow();
         Optional<String> yaml = file.scenario().filter(text -> !text.isBlank());
         if (yaml.isEmpty()) {
             return Optional.of(scenario);
         }
         return changes(source, yaml.get(), diagnostics).map(changes -> changed(scenario, changes));
+    }
+
+    private static String usual(String path) {
+        return """
+                stop: {when: quiescent}
+                network: {latency: 5ms..20ms}
+                nodes: {n: {run: %s, count: 8}}
+                measure: [messages.sent]
+                """.formatted(FlowText.scalar(path, true));
     }
 
     private static Tree.Mapping changed(Tree.Mapping scenario, Tree.Mapping changes) {

@@ -21,7 +21,7 @@ final class ImpliedEdits {
     /** Completes a request that has all edits of the user. An invalid request stays invalid. */
     static Request of(Request given) {
         Request counted = given.with(OmittedNodes.edits(given));
-        Request fitted = StormWindow.of(counted).map(counted::with).orElse(counted);
+        Request fitted = CalmWindow.of(counted).map(counted::with).orElse(counted);
         Request sized = SizeLimit.of(fitted).map(fitted::with).orElse(fitted);
         Request asked = WaitingClients.laterEnd(sized)
                 .map(end -> withMovedEnd(sized, end))

@@ -9,11 +9,13 @@ import dsim.scenarios.replay.SavedCode;
 import dsim.scenarios.run.record.BrokenRecordException;
 import dsim.scenarios.run.text.RunText;
 import dsim.scenarios.workspace.Workspace;
+import dsim.scenarios.yaml.CodeUse;
 import dsim.scenarios.yaml.ResolvedText;
 import dsim.scenarios.yaml.Tree;
 import dsim.scenarios.yaml.YamlText;
 import dsim.trace.TraceSink;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -26,7 +28,18 @@ public final class RecordingSource extends SavedSource {
     RecordingSource(Workspace workspace, String argument, Path path, Consent consent) {
         super(workspace, argument, consent);
         this.file = once(() -> RecordingFile.open(workspace, path, consent));
-        this.model = once(() -> announced(file.get().model()));
+        this.model = once(() -> announced(runnable().model()));
+    }
+
+    /// The model of a recording comes from its replay, which a command that only reads cannot do for Java files.
+    private RecordingFile runnable() {
+        if (!file.get().code().isEmpty() && consent.codeUse() != CodeUse.RUN) {
+            throw workspace.refusal(
+                    "dsim has to run the Java file of '" + argument()
+                            + "' to find its scenario. If you trust that file, this prints the scenario:",
+                    List.of("export", argument(), "--format", "scenario", Consent.OPTION));
+        }
+        return file.get();
     }
 
     private RecordingFile.Model announced(RecordingFile.Model built) {
@@ -54,7 +67,7 @@ public final class RecordingSource extends SavedSource {
     @Override
     String export(Path directory) {
         SavedCode code = file.get().code();
-        return withPaths(usable(() -> file.get().model().yaml()), tree -> code.forExport(tree, directory));
+        return withPaths(usable(() -> runnable().model().yaml()), tree -> code.forExport(tree, directory));
     }
 
     /// Changes the paths of the model's Java files. A model without such files keeps its layout.
