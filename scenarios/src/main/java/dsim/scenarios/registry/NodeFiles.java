@@ -102,6 +102,14 @@ public final class NodeFiles {
         return result.file();
     }
 
+    /// Whether a line of a stack trace lies in one of the loaded files.
+    public synchronized boolean contain(StackTraceElement frame) {
+        return frame.getModuleName() == null
+                && !frame.getClassName().startsWith("dsim.")
+                && admitted.keySet().stream()
+                        .anyMatch(version -> version.fileName().equals(frame.getFileName()));
+    }
+
     /// The files from which some of these algorithms were loaded, in the order of the algorithms.
     public synchronized ImmutableList<NodeFile> of(Iterable<AlgorithmDefinition<?, ?, ?>> algorithms) {
         ImmutableList.Builder<NodeFile> files = ImmutableList.builder();

@@ -96,6 +96,23 @@ class NodeScenarioTest {
     }
 
     @Test
+    void aSweepSaysHowManyRunsNeverBecameQuiet() throws IOException {
+        folder.write("Ticker.java", TICKER);
+
+        folder.run("sweep", "Ticker.java", "--ticks", "2,9", "--seeds", "3", "--brief")
+                .assertSays(0, "In 3 runs, the nodes were not quiet");
+    }
+
+    @Test
+    void blamesAnExceptionOfTheParametersOnItsLine() throws IOException {
+        folder.write("Ticker.java", TICKER.replace("int ticks) {}", "int ticks) { Settings { ticks = 6 / ticks; } }"));
+
+        String complaint = folder.run("run", "Ticker.java", "--ticks", "0").complaints();
+
+        assertTrue(complaint.contains("your code has thrown") && complaint.contains("Ticker.java:3"), complaint);
+    }
+
+    @Test
     void isChangedByTheAnnotation() throws IOException {
         folder.write(
                 "Token.java",

@@ -42,7 +42,8 @@ public final class InternalErrors {
     private static Optional<StackTraceElement> usersLine(Console console, Throwable thrown) {
         return Stream.of(thrown.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().startsWith("dsim.scenarios.cli."))
-                .filter(frame -> UsersCode.contains(console.algorithms(), frame.getClassName()))
+                .filter(frame -> UsersCode.contains(console.algorithms(), frame.getClassName())
+                        || console.algorithms().nodeFiles().contain(frame))
                 .findFirst();
     }
 

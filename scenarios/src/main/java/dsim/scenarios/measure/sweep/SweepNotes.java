@@ -13,6 +13,8 @@ import dsim.scenarios.measure.election.StarterNote;
 import dsim.scenarios.measure.sweep.SweepReport.Point;
 import dsim.scenarios.model.RunMetrics;
 import dsim.scenarios.model.Scenario;
+import dsim.scenarios.model.Stop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,6 +132,21 @@ final class SweepNotes {
             }
         }
         return "";
+    }
+
+    /// Says how many runs have reached `stop.at-most`; empty if there are none.
+    static String neverQuiet(List<Point> points) {
+        long count = 0;
+        for (Point at : points) {
+            Stop stop = at.point().scenario().stop();
+            count += at.runs().stream()
+                    .filter(run -> stop.at().isEmpty() && !stop.mayOutlast(Duration.ofNanos(run.virtualNanos())))
+                    .count();
+        }
+        return count == 0
+                ? ""
+                : "In " + Numbers.counted(count, "run") + ", the nodes were not quiet at stop.at-most, so the numbers"
+                        + " depend on that time limit. Raise it, or choose an end, as in --set stop.at=30s.";
     }
 
     /** Says how many runs {@code done-between} has extended, and at which points; empty if there are none. */
