@@ -98,7 +98,7 @@ final class TopologyReport implements ReportObserver, StateSink {
                 .map(index -> nodes.get(index).host() + " is '" + names.get(index) + "'")
                 .collect(Collectors.joining(", "));
         String others = nodes.size() > NAMED_MAX
-                ? " The full report lists " + Numbers.counted(nodes.size() - NAMED_MAX, "more node") + "."
+                ? " With --json, the report lists all " + Numbers.grouped(nodes.size()) + " nodes."
                 : "";
         return List.of(table, Answer.of("In the graph's file, " + first + "." + others));
     }

@@ -192,7 +192,7 @@ class WithNetworkIT {
     """, "--for 2min");
 
         assertEquals("pass", live.get("verdict").asString());
-        assertTrue(live.required("virtualNanos").asLong() < 120e9);
+        assertTrue(live.required("realNanos").asLong() < 120e9);
     }
 
     @Test
@@ -202,7 +202,7 @@ class WithNetworkIT {
     nodes: {p: {run: raft, count: 1}}
     """, "--seed 1");
 
-        assertTrue(live.required("virtualNanos").asLong() >= 300e6);
+        assertTrue(live.required("realNanos").asLong() >= 300e6);
     }
 
     /** Without a plan, the host does not watch for quiescence. So it cannot know that the nodes had more to do. */

@@ -1,5 +1,6 @@
 package dsim.scenarios.compile.network;
 
+import dsim.reports.print.PlainText;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
@@ -147,7 +148,7 @@ public final class TopologyFormat {
                     !graph.isDirected(),
                     "it declares directions, but the links of a topology work in both directions. Save it as an"
                             + " undirected graph");
-            graph.doubt().ifPresent(doubt -> scope.diagnostics().warning(file.place(), doubt));
+            graph.doubt().ifPresent(doubt -> scope.diagnostics().warning(file.place(), PlainText.escaped(doubt)));
             return tree(graph, file.place());
         });
     }
