@@ -52,6 +52,7 @@ class TopologyCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
         g.dot     | graph { z -- y; y -- x; w }                                           | z y x w | 4
         g.edges   | 0 1~10 2~2 0                                                          | 0 1 2 10 | 6
+        g.txt     | library hall~hall lab~lab library                                     | library hall lab | 6
         g.csv     | source,target~Oslo,Bern~Bern,Rom                                      | Oslo Bern Rom | 4
         g.gml     | graph [ node [ id 7 ] node [ id 3 ] node [ id 5 ] edge [ source 7 target 3 ] ] | 3 5 7 | 2
         g.net     | *Vertices 4~*Edges~1 4                                                | 1 2 3 4 | 2

@@ -1,6 +1,5 @@
 package dsim.scenarios.compile.network;
 
-import dsim.reports.print.PlainText;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
@@ -11,6 +10,7 @@ import com.google.common.primitives.Ints;
 import dsim.document.Numbers;
 import dsim.reports.graphfile.GraphFile;
 import dsim.reports.graphfile.GraphLinks;
+import dsim.reports.print.PlainText;
 import dsim.scenarios.compile.value.NamedFiles;
 import dsim.scenarios.model.Group;
 import dsim.scenarios.model.Topology;
