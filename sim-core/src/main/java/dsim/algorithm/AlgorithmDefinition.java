@@ -286,6 +286,11 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         return parts.mayLoseState;
     }
 
+    /// See [Builder#answersWithMessages].
+    public boolean answersWithMessages() {
+        return parts.answersWithMessages;
+    }
+
     /** See {@link Builder#answer}. */
     public String answer(Function<String, Measurement> metricByName) {
         return parts.answer.apply(metricByName);
@@ -313,6 +318,7 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         private boolean isListening = true;
         private boolean isServer;
         private boolean mayLoseState;
+        private boolean answersWithMessages;
         private Optional<Quorum<C>> quorum = Optional.empty();
         private BiFunction<C, Integer, Tolerance> tolerance = (_, _) -> Tolerance.ALL;
         private BiFunction<C, Integer, Optional<String>> problem = (_, _) -> Optional.empty();
@@ -563,6 +569,12 @@ public final class AlgorithmDefinition<C extends Record, M, T> extends Algorithm
         /** Adds a warning to {@code live run --only}. */
         public Builder<C, M, T> localWarning(Function<GroupContext<C>, LocalWarning> perGroup) {
             localWarnings.add(perGroup);
+            return this;
+        }
+
+        /// Lets each short answer count the messages by type, and list no checks that have passed.
+        public Builder<C, M, T> answersWithMessages() {
+            answersWithMessages = true;
             return this;
         }
 

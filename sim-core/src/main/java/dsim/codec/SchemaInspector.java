@@ -6,16 +6,20 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.reflect.TypeToken;
 import dsim.codec.RecordCodec.Component;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.Deque;
@@ -62,8 +66,17 @@ final class SchemaInspector {
         return SCHEMAS.get(type);
     }
 
+    /// The schema of a field's type, which may be mutable like the component of a [Copied] record.
+    static Schema schemaOf(Field field) {
+        SchemaInspector inspector = new SchemaInspector(field.getDeclaringClass());
+        inspector.enclosing.add(Copied.class);
+        return inspector.inside(field.getName(), field.getGenericType());
+    }
+
     private Schema inspect(Type type) {
-        if (type instanceof Class<?> plain) {
+        if (type instanceof GenericArrayType array && allowsMutable()) {
+            return MutableCodecs.array(TypeToken.of(type).getRawType(), element(array.getGenericComponentType()));
+        } else if (type instanceof Class<?> plain) {
             return inspectClass(plain);
         } else if (type instanceof ParameterizedType generic) {
             return inspectGeneric((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
@@ -82,6 +95,8 @@ final class SchemaInspector {
             return EnumCodec.ofConstants(type.getSuperclass());
         } else if (isComposite(type) && type.getTypeParameters().length == 0) {
             return inspectComposite(type);
+        } else if (type.isArray() && allowsMutable()) {
+            return MutableCodecs.array(type, element(type.getComponentType()));
         }
         throw refusal(type);
     }
@@ -101,8 +116,18 @@ final class SchemaInspector {
         } else if (type == ImmutableSortedMap.class) {
             requireComparable(arguments[0]);
             return StandardCodecs.sortedMap(inside("key", arguments[0]), inside("value", arguments[1]));
+        } else if (Collection.class.isAssignableFrom(type) && allowsMutable()) {
+            return MutableCodecs.collection(type, element(arguments[0]))
+                    .orElseThrow(() -> refusal(type.getName() + " cannot be copied", "use List or Set"));
+        } else if (Map.class.isAssignableFrom(type) && arguments.length == 2 && allowsMutable()) {
+            return MutableCodecs.map(type, inside("key", arguments[0]), inside("value", arguments[1]))
+                    .orElseThrow(() -> refusal(type.getName() + " cannot be copied", "use Map"));
         }
         throw refusal(type);
+    }
+
+    private boolean allowsMutable() {
+        return !enclosing.isEmpty() && Copied.class.isAssignableFrom(enclosing.getLast());
     }
 
     // ---- records and sealed interfaces
@@ -247,7 +272,8 @@ final class SchemaInspector {
             return refusal(name + " is mutable", "use Immutable" + elements + "Array");
         } else if (type.isArray()) {
             return refusal(name + " is mutable", "use ImmutableList");
-        } else if (GENERIC.stream().anyMatch(generic -> generic.isAssignableFrom(type))) {
+        } else if (GENERIC.stream().anyMatch(generic -> generic.isAssignableFrom(type))
+                || (allowsMutable() && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)))) {
             return refusal(name + " has no type arguments", "declare a record component with type arguments");
         } else if (Map.class.isAssignableFrom(type)) {
             return refusal(name + " is mutable", "use ImmutableMap or ImmutableSortedMap");

@@ -183,7 +183,7 @@ final class StandardCodecs {
                 entries -> ImmutableSortedMap.copyOf(StandardCodecs.<Map.Entry<Object, Object>>typed(entries)));
     }
 
-    private static Schema entry(Schema key, Schema value) {
+    static Schema entry(Schema key, Schema value) {
         return new RecordCodec(
                 Map.Entry.class,
                 ImmutableList.of(

@@ -222,7 +222,10 @@ final class RunAnswer {
         ImmutableList<String> ofChecks = ClaimSentences.of(result);
         evidence.add(rows.endingWith(showsQuestion ? "" : randomLoss())).addAll(own.evidence());
         sentences.addAll(own.sentences()).addAll(onRoles);
-        if (own.sentences().isEmpty() && ofChecks.isEmpty()) {
+        if (answersWithMessages()) {
+            evidence.add(ownMetrics());
+            sentences.add(messages());
+        } else if (own.sentences().isEmpty() && ofChecks.isEmpty()) {
             evidence.add(metrics(), passedChecks());
             sentences.add(messages());
         } else if (ProgramOverlay.isIn(result.scenario())) {
@@ -307,6 +310,22 @@ final class RunAnswer {
                 .collect(ImmutableList.toImmutableList()));
     }
 
+    /// The numbers that a user has asked for by writing a method, even if they are 0.
+    private Facts ownMetrics() {
+        return Facts.topLevel(result.scenario().algorithms().stream()
+                .flatMap(algorithm -> algorithm.metrics().stream())
+                .filter(metric -> result.metrics().get(metric.name()) instanceof Measured measured
+                        && measured.value().isPresent())
+                .map(metric -> new Fact("", metric.name(), value(metric)))
+                .distinct()
+                .collect(ImmutableList.toImmutableList()));
+    }
+
+    /// Whether the algorithm is one file of the user, so that its messages and metrics are its result.
+    private boolean answersWithMessages() {
+        return result.scenario().algorithms().stream().anyMatch(AlgorithmDefinition::answersWithMessages);
+    }
+
     /** A table with the observations of the first few checks. Failed ones get a sentence instead. */
     private Table passedChecks() {
         int room = rows.count() > FEW_ROWS ? 0 : CHECKS_MAX;
@@ -347,7 +366,7 @@ final class RunAnswer {
         List<String> most = counts.entrySet().stream()
                 .filter(type -> !hasMethods || !OF_RMI.contains(type.getKey()))
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .limit(hasMethods ? METHODS_MAX : TYPES_MAX)
+                .limit(hasMethods || answersWithMessages() ? METHODS_MAX : TYPES_MAX)
                 .map(type -> Numbers.grouped(type.getValue(), 0) + " " + type.getKey())
                 .toList();
         String losses = Numbers.grouped(dropped) + (dropped == 1 ? " is" : " are") + " dropped.";

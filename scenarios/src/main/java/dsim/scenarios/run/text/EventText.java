@@ -1,5 +1,6 @@
 package dsim.scenarios.run.text;
 
+import dsim.trace.Inspected;
 import com.google.common.collect.ImmutableMap;
 import dsim.actor.Address;
 import dsim.actor.Wrapper;
@@ -93,7 +94,7 @@ public final class EventText {
             return payload.text();
         }
         Object content = event.subject() instanceof Wrapper wrapper ? wrapper.content() : event.subject();
-        String subject = readable(content.toString());
+        String subject = readable(Inspected.textOf(content));
         String type = content.getClass().getSimpleName() + "[";
         return subject.startsWith(type) && subject.endsWith("]")
                 ? subject.substring(type.length(), subject.length() - 1)
@@ -133,7 +134,7 @@ public final class EventText {
 
     /** The text of a subject for people. */
     public static String of(Object subject) {
-        return isOfProgram(subject) ? subject.toString() : readable(subject.toString());
+        return isOfProgram(subject) ? subject.toString() : readable(Inspected.textOf(subject));
     }
 
     /** Whether a subject has the text of a program, which is shown as it is. */

@@ -1,5 +1,6 @@
 package dsim.scenarios.run.trail;
 
+import dsim.trace.Inspected;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
@@ -75,7 +76,7 @@ public final class MessageText {
             return output.shown().replace('\t', ' ').strip();
         }
         Object content = MessageTypes.contentOf(step.subject());
-        String text = readable.apply(Ascii.truncate(content.toString(), LENGTH_MAX, GAP));
+        String text = readable.apply(Ascii.truncate(Inspected.textOf(content), LENGTH_MAX, GAP));
         String name = content.getClass().getSimpleName();
         if (text.startsWith(name + "[") && text.endsWith("]")) {
             String fields = RECORD.matcher(text.substring(name.length() + 1, text.length() - 1))

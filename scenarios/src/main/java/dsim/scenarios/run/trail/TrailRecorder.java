@@ -1,5 +1,6 @@
 package dsim.scenarios.run.trail;
 
+import dsim.trace.Snapshot;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dsim.actor.Address;
@@ -119,7 +120,9 @@ public final class TrailRecorder implements ConnectionSink {
                 if (checksHistory && event.subject() instanceof Operation) {
                     operations.add(event.copy());
                 }
-                keep(changes, event);
+                if (!(event.subject() instanceof Snapshot snapshot) || (!hasGivenUp && snapshot.hasChanges())) {
+                    keep(changes, event);
+                }
             }
             case CRASH -> {
                 Object state = persisted.get(event.node());

@@ -1,0 +1,148 @@
+package dsim.scenarios.program.jvm;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.algorithm.node.LoopGuard;
+import dsim.algorithm.node.NodeValue;
+import dsim.algorithm.node.OrderedCollections;
+import java.lang.reflect.Modifier;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/// Changes a class of a user's file in three ways, before dsim loads it:
+///
+/// - Each loop and each lambda calls the [LoopGuard].
+/// - Hash sets and hash maps keep the order of insertion. Otherwise, their order would differ between processes if they
+///   contain enums, or come from `Set.of`.
+/// - Records and enums implement [NodeValue], so that they can contain collections, and reports can show their fields.
+final class NodeRewriter {
+
+    private static final String ORDERED = Type.getInternalName(OrderedCollections.class);
+
+    /// The names and types of the methods that [OrderedCollections] replaces.
+    private static final ImmutableSet<String> REPLACED = Stream.of(OrderedCollections.class.getDeclaredMethods())
+            .filter(method -> Modifier.isPublic(method.getModifiers()))
+            .map(method -> method.getName() + Type.getMethodDescriptor(method))
+            .collect(ImmutableSet.toImmutableSet());
+
+    private static final ImmutableMap<String, String> FACTORIES =
+            ImmutableMap.of("java/util/Set", "setOf", "java/util/Map", "mapOf");
+
+    private static final Remapper TO_LINKED = new Remapper(Opcodes.ASM9) {
+        @Override
+        public String map(String type) {
+            return isHashed(type) ? type.replace("Hash", "LinkedHash") : type;
+        }
+
+        @Override
+        public String mapMethodName(String owner, String name, String descriptor) {
+            return isHashed(owner) ? name.replace("newHash", "newLinkedHash") : name;
+        }
+    };
+
+    private NodeRewriter() {}
+
+    private static boolean isHashed(String type) {
+        return type.equals("java/util/HashSet") || type.equals("java/util/HashMap");
+    }
+
+    static byte[] rewrite(byte[] classFile) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(new ClassRemapper(type, TO_LINKED), 0);
+        if (type.superName.equals("java/lang/Record") || type.superName.equals("java/lang/Enum")) {
+            String added = Type.getInternalName(NodeValue.class);
+            type.interfaces.add(added);
+            type.signature = type.signature == null ? null : type.signature + "L" + added + ";";
+        }
+        for (MethodNode method : type.methods) {
+            guardLoops(method);
+            orderCollections(method.instructions);
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private static void guardLoops(MethodNode method) {
+        boolean needsGuardAtEntry = method.name.startsWith("lambda$"); // a stream may be endless
+        Set<LabelNode> passed = new LinkedHashSet<>();
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            boolean jumpsBack = instruction instanceof JumpInsnNode jump && passed.contains(jump.label);
+            if (instruction instanceof LabelNode label) {
+                passed.add(label);
+            } else if (jumpsBack || (needsGuardAtEntry && instruction.getOpcode() >= 0)) {
+                needsGuardAtEntry = false;
+                method.instructions.insertBefore(
+                        instruction,
+                        new MethodInsnNode(
+                                Opcodes.INVOKESTATIC, Type.getInternalName(LoopGuard.class), "round", "()V"));
+            }
+        }
+    }
+
+    private static void orderCollections(InsnList code) {
+        for (AbstractInsnNode instruction : code.toArray()) {
+            if (instruction instanceof MethodInsnNode call) {
+                if (isReplaced(call.owner, call.name, call.desc)) {
+                    code.set(call, new MethodInsnNode(Opcodes.INVOKESTATIC, ORDERED, call.name, call.desc));
+                } else if (FACTORIES.containsKey(call.owner) && call.name.equals("of")) {
+                    replaceFactory(code, call);
+                }
+            } else if (instruction instanceof InvokeDynamicInsnNode reference) {
+                for (int i = 0; i < reference.bsmArgs.length; i++) {
+                    if (reference.bsmArgs[i] instanceof Handle to && isReplaced(to.getOwner(), to.getName(), to.getDesc())) {
+                        reference.bsmArgs[i] = new Handle(to.getTag(), ORDERED, to.getName(), to.getDesc(), false);
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isReplaced(String owner, String name, String descriptor) {
+        return (FACTORIES.containsKey(owner) || owner.equals("java/util/stream/Collectors"))
+                && REPLACED.contains(name + descriptor);
+    }
+
+    /// `Set.of` and `Map.of` exist for up to twenty arguments. Their replacements take one array.
+    private static void replaceFactory(InsnList code, MethodInsnNode call) {
+        InsnList packed = new InsnList();
+        if (!call.desc.startsWith("([")) {
+            int count = Type.getArgumentCount(call.desc);
+            packed.add(new IntInsnNode(Opcodes.BIPUSH, count));
+            packed.add(new TypeInsnNode(Opcodes.ANEWARRAY, "java/lang/Object"));
+            for (int i = count - 1; i >= 0; i--) { // from (argument, array) to (array)
+                packed.add(new InsnNode(Opcodes.DUP_X1));
+                packed.add(new InsnNode(Opcodes.SWAP));
+                packed.add(new IntInsnNode(Opcodes.BIPUSH, i));
+                packed.add(new InsnNode(Opcodes.SWAP));
+                packed.add(new InsnNode(Opcodes.AASTORE));
+            }
+        }
+        packed.add(new MethodInsnNode(
+                Opcodes.INVOKESTATIC,
+                ORDERED,
+                FACTORIES.get(call.owner),
+                "([Ljava/lang/Object;)L" + call.owner + ";"));
+        code.insertBefore(call, packed);
+        code.remove(call);
+    }
+}

@@ -1,0 +1,62 @@
+package dsim.algorithm.node;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.check.Condition;
+import dsim.check.RoleTracker;
+import dsim.document.Numbers;
+import dsim.trace.StateSink;
+import dsim.trace.TraceEvent;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/// The running nodes that have called `lead()`, and have not resigned since.
+final class Leaders implements RoleTracker, StateSink {
+
+    private final Set<Address> leaders = new LinkedHashSet<>();
+    private long promotions;
+
+    @Override
+    public void on(TraceEvent event) {
+        if (event.subject() instanceof Leadership.Leads) {
+            leaders.add(event.node());
+            promotions++;
+        } else if (event.subject() instanceof Leadership.Resigns || event.kind() == TraceEvent.Kind.CRASH) {
+            leaders.remove(event.node());
+        }
+    }
+
+    @Override
+    public ImmutableList<Address> holders() {
+        return ImmutableList.copyOf(leaders);
+    }
+
+    Condition exactlyOne() {
+        return between(1, 1);
+    }
+
+    Condition atMostOne() {
+        return between(0, 1).judging("leader", () -> promotions);
+    }
+
+    private Condition between(int least, int most) {
+        return Condition.reading(
+                        this,
+                        _ -> least <= leaders.size() && leaders.size() <= most,
+                        _ -> explanation(),
+                        _ -> leaders.stream().findFirst())
+                .involving(() -> leaders.stream().limit(2).toList());
+    }
+
+    private String explanation() {
+        ImmutableList<Address> all = holders();
+        return switch (all.size()) {
+            case 0 -> "no running node leads";
+            case 1 -> all.getFirst().name() + " leads";
+            case 2 -> all.getFirst().name() + " and " + all.getLast().name() + " both lead";
+            default ->
+                Numbers.counted(all.size(), "node") + " lead, among them "
+                        + all.getFirst().name() + " and " + all.get(1).name();
+        };
+    }
+}

@@ -1,0 +1,72 @@
+package dsim.algorithm.node;
+
+import dsim.document.Numbers;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+
+/// Ends a user's handler or check that does not end by itself. When dsim loads a file, it inserts a call of [#round]
+/// into each loop and each lambda.
+///
+/// The limit is a count, so a run fails at the same event on every machine. Only a loop whose rounds are slow reaches
+/// the limit on processor time first.
+public final class LoopGuard {
+
+    private static final long ROUNDS_MAX = 100_000_000;
+    private static final Duration PROCESSOR_TIME_MAX = Duration.ofSeconds(10);
+
+    /// A message or a timer stays in memory, so it counts as this many rounds.
+    private static final int ROUNDS_PER_EVENT = 50;
+
+    private static final int ROUNDS_BETWEEN_LOOKS = 1 << 14;
+    private static final long UNKNOWN = -1;
+
+    /// A sweep runs the same classes in several threads.
+    private static final ThreadLocal<LoopGuard> OF_THREAD = ThreadLocal.withInitial(LoopGuard::new);
+
+    private long rounds;
+    private long nextLook = ROUNDS_BETWEEN_LOOKS;
+    private long firstLookNanos = UNKNOWN;
+
+    private LoopGuard() {}
+
+    /// Begins to count from zero, before a call of the user's code.
+    static void reset() {
+        LoopGuard guard = OF_THREAD.get();
+        guard.rounds = 0;
+        guard.nextLook = ROUNDS_BETWEEN_LOOKS;
+        guard.firstLookNanos = UNKNOWN;
+    }
+
+    /// Counts one round of a loop.
+    ///
+    /// @throws AssertionError if the code has reached a limit. A `catch (Exception e)` does not hide this error
+    public static void round() {
+        LoopGuard guard = OF_THREAD.get();
+        if (++guard.rounds >= guard.nextLook) {
+            guard.look();
+        }
+    }
+
+    /// Counts a message or a timer. The next round of the loop notices if that was too much.
+    static void countEvent() {
+        OF_THREAD.get().rounds += ROUNDS_PER_EVENT;
+    }
+
+    private void look() {
+        if (rounds > ROUNDS_MAX) {
+            throw endless(Numbers.grouped(ROUNDS_MAX) + " rounds");
+        }
+        long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        if (firstLookNanos == UNKNOWN) {
+            firstLookNanos = nanos;
+        } else if (nanos - firstLookNanos > PROCESSOR_TIME_MAX.toNanos()) {
+            throw endless(PROCESSOR_TIME_MAX.toSeconds() + " s of processor time");
+        }
+        nextLook = rounds + ROUNDS_BETWEEN_LOOKS;
+    }
+
+    private static AssertionError endless(String limit) {
+        return new AssertionError("a loop has not ended after " + limit
+                + " (a handler cannot wait: return, and go on in onMessage or onTimer)");
+    }
+}

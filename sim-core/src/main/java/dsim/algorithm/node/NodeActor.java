@@ -1,0 +1,114 @@
+package dsim.algorithm.node;
+
+import dsim.actor.Actor;
+import dsim.actor.Address;
+import dsim.actor.Context;
+import dsim.algorithm.Node;
+import dsim.codec.Copies;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The actor around one start of a [Node]. After each handler, it stores the persistent fields and emits a [NodeStep].
+final class NodeActor<M> implements Actor<M, Object> {
+
+    final NodeGroup group;
+
+    private final Context<M, Object> host;
+    private final GuardedContext<M> context;
+
+    /// It is created in the first handler, so that an exception of its constructor fails the run.
+    private @Nullable Node<M> node;
+
+    private PersistentFields.@Nullable Encoded stored;
+
+    /// The step after which the node has its present fields; null during a handler.
+    @Nullable
+    NodeStep latest;
+
+    /// The values of the fields in the latest step that somebody has looked at.
+    @Nullable
+    Object[] seen = {};
+
+    NodeActor(NodeGroup group, Context<M, Object> host) {
+        this.group = group;
+        this.host = host;
+        this.context = new GuardedContext<>(group, host);
+    }
+
+    Node<M> node() {
+        return Objects.requireNonNull(node);
+    }
+
+    int index() {
+        return context.index();
+    }
+
+    /// The node's address in the events of a run, whether simulated or live.
+    Address address() {
+        return context.self().simulated();
+    }
+
+    /// Whether a handler has not finished, so that the fields may contradict each other.
+    boolean isHandling() {
+        return context.isHandling;
+    }
+
+    @Override
+    public void onStart() {
+        step(() -> {
+            node = group.type().create(context, group.context().config());
+            if (host.restoredState().orElse(null) instanceof PersistentFields.Encoded restored) {
+                group.type().persistentFields().restore(node, restored);
+                stored = restored;
+            }
+            node.onStart();
+        });
+    }
+
+    @Override
+    public void onMessage(Address from, M message) {
+        step(() -> node().onMessage(from, Copies.of(message)));
+    }
+
+    @Override
+    public void onTimer(Object timer) {
+        step(() -> node().onTimer(Copies.of(timer)));
+    }
+
+    private void step(Runnable handler) {
+        boolean isFirst = node == null;
+        latest = null;
+        context.isHandling = true;
+        LoopGuard.reset();
+        try {
+            handler.run();
+        } catch (StackOverflowError e) {
+            throw renamed("a recursion has not ended", e);
+        } catch (LinkageError e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw renamed("a class could not be initialized: " + cause, cause);
+        }
+        storePersistentFields();
+        context.isHandling = false;
+        latest = new NodeStep(this, isFirst);
+        host.emit(latest);
+    }
+
+    /// Hosts take only exceptions and assertions for the failure of an actor.
+    private static AssertionError renamed(String message, Throwable thrown) {
+        AssertionError failure = new AssertionError(message);
+        failure.setStackTrace(thrown.getStackTrace());
+        return failure;
+    }
+
+    private void storePersistentFields() {
+        PersistentFields fields = group.type().persistentFields();
+        if (!fields.isEmpty()) {
+            PersistentFields.Encoded present = fields.encode(node());
+            if (!present.equals(stored)) {
+                stored = present;
+                host.persist(present);
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dsim.algorithm.node;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dsim.actor.ActorFactory;
+import dsim.algorithm.Aggregate;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.GroupContext;
+import dsim.algorithm.MetricDefinition;
+import dsim.algorithm.Node;
+import dsim.algorithm.Param;
+import dsim.algorithm.SharedAggregates;
+import dsim.algorithm.Tolerance;
+import dsim.check.Condition;
+import dsim.check.Measurement;
+import dsim.fault.FaultKind;
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/// The algorithm that a subclass of [Node] stands for.
+///
+/// @param definition the algorithm, whose metrics are the methods with [Node.Measure] or [Node.Formula]
+/// @param always the names of the methods with [Node.Always], as checks of a scenario
+/// @param atEnd the names of the methods with [Node.Finally]
+/// @param automatic the checks that must hold at the end because the code calls `lead` or `decide`, unless the scenario
+///     has an `expect`
+public record NodeAlgorithm(
+        AlgorithmDefinition<?, ?, ?> definition,
+        ImmutableSet<String> always,
+        ImmutableSet<String> atEnd,
+        ImmutableSet<String> automatic) {
+
+    /// The names of the metrics that [Node.Formula] declares begin like this.
+    public static final String FORMULA = "formula.";
+
+    private static final String ONE_LEADER = "one-leader";
+    private static final String CONSENSUS = "consensus";
+
+    private static final Aggregate<Leaders> LEADERS = new Aggregate<>(Leaders::new);
+    private static final Aggregate<Decisions> DECISIONS = new Aggregate<>(Decisions::new);
+
+    /// The identity of a node.
+    public record Id(
+            @Param(value = "the node's id", min = "1", max = "2147483647")
+            int id) {}
+
+    private record Check(String doc, Function<SharedAggregates, Condition> condition) {}
+
+    /// Describes a class. It runs none of the class's methods, but initializes the enums that its messages contain.
+    ///
+    /// @param calls the names of the methods of [Node] that the file calls
+    /// @throws IllegalArgumentException with a sentence for the user, if the class breaks a rule
+    public static NodeAlgorithm of(String fileName, Class<?> type, Set<String> calls) {
+        NodeClass nodeClass = new NodeClass(fileName, type);
+        ImmutableMap<String, Method> always = nodeClass.checks(Node.Always.class);
+        ImmutableMap<String, Method> atEnd = nodeClass.checks(Node.Finally.class);
+        ImmutableMap<String, Method> checks = ImmutableMap.<String, Method>builder()
+                .putAll(always)
+                .putAll(atEnd)
+                .buildKeepingLast();
+        always.forEach((name, method) -> checkArgument(
+                method.equals(checks.get(name)), "two checks are named %s: rename one", method.getName()));
+        ImmutableSet.Builder<String> automatic = ImmutableSet.builder();
+        ImmutableMap.of("lead", ONE_LEADER, "decide", CONSENSUS).forEach((call, check) -> {
+            if (calls.contains(call)) {
+                checkArgument(
+                        !checks.containsKey(check),
+                        "dsim has a check '%s' for a file that calls %s(): give your check another name",
+                        check,
+                        call);
+                automatic.add(check);
+            }
+        });
+        return new NodeAlgorithm(
+                define(fileName, nodeClass, nodeClass.config(), nodeClass.messages(), checks),
+                always.keySet(),
+                atEnd.keySet(),
+                automatic.build());
+    }
+
+    private static <C extends Record, M> AlgorithmDefinition<C, M, Object> define(
+            String fileName, NodeClass type, Class<C> config, Class<M> messages, Map<String, Method> ownChecks) {
+        Aggregate<RunningNodes> running = new Aggregate<>(() -> new RunningNodes(type));
+        Function<GroupContext<C>, ActorFactory<M, Object>> actors = context -> {
+            NodeGroup group = NodeGroup.of(type, context);
+            return host -> new NodeActor<>(group, host);
+        };
+        AlgorithmDefinition.Builder<C, M, Object> algorithm = AlgorithmDefinition.named(
+                        fileName, config, messages, actors)
+                .summary("your own algorithm")
+                .identity(Id.class)
+                .assumes("every message arrives exactly once, and no node crashes")
+                .tolerates((_, _) -> Tolerance.of(FaultKind.SLOW, FaultKind.DELAY, FaultKind.REORDER, FaultKind.PAUSE))
+                .role("leader", "a running node that has called lead(), and has not resigned", LEADERS)
+                .narrator(() -> NodeView::sentence)
+                .appearances(_ -> NodeView::appearance)
+                .answersWithMessages()
+                .reportOfAggregates(
+                        fileName, run -> new NodeReport(type, run.of(running), run.of(LEADERS), run.of(DECISIONS)));
+
+        Map<String, Check> checks = readyMadeChecks();
+        ownChecks.forEach((name, method) -> checks.put(
+                name, new Check("the method " + method.getName(), run -> new MethodCheck(method, run.of(running)))));
+        checks.forEach((name, check) ->
+                algorithm.check(name, check.doc(), (_, run) -> check.condition().apply(run)));
+
+        type.metrics(Node.Measure.class).forEach((name, method) -> algorithm.metric(metric(name, method, running)));
+        type.metrics(Node.Formula.class)
+                .forEach((name, method) -> algorithm.metric(metric(FORMULA + name, method, running)));
+        return algorithm.build();
+    }
+
+    private static Map<String, Check> readyMadeChecks() {
+        Map<String, Check> checks = new LinkedHashMap<>();
+        checks.put(
+                ONE_LEADER,
+                new Check(
+                        "exactly one running node leads", run -> run.of(LEADERS).exactlyOne()));
+        checks.put(
+                "at-most-one-leader",
+                new Check("no two running nodes lead", run -> run.of(LEADERS).atMostOne()));
+        checks.put(
+                CONSENSUS,
+                new Check(
+                        "some node has decided, and no two decisions differ",
+                        run -> run.of(DECISIONS).consensus()));
+        checks.put(
+                "agreement",
+                new Check("no two decisions differ", run -> run.of(DECISIONS).agreement()));
+        checks.put(
+                "all-decided",
+                new Check(
+                        "each running node has decided",
+                        run -> run.of(DECISIONS).allDecided()));
+        return checks;
+    }
+
+    private static MetricDefinition metric(String name, Method method, Aggregate<RunningNodes> running) {
+        return running.metric(
+                name, MetricDefinition.Unit.COUNT, "the method " + method.getName(), nodes -> measure(method, nodes));
+    }
+
+    /// A method is written for the end of a run, so the metric has no value before that.
+    private static Measurement measure(Method method, RunningNodes running) {
+        if (!running.haveFinished() || !running.haveAllStarted() || running.count() == 0) {
+            return Measurement.NONE;
+        }
+        return running.callWithAll(method)
+                .map(result -> ((Number) result).doubleValue())
+                .filter(Double::isFinite)
+                .map(value -> Measurement.of(1, value))
+                .orElse(Measurement.NONE);
+    }
+}

@@ -1,0 +1,124 @@
+package dsim.algorithm.node;
+
+import com.google.common.collect.ImmutableList;
+import dsim.actor.Address;
+import dsim.algorithm.Node;
+import dsim.check.Failing;
+import dsim.trace.StateSink;
+import dsim.trace.TraceEvent;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The running nodes of one file in one run. Checks and metrics call the user's methods through this class.
+final class RunningNodes implements StateSink, Failing {
+
+    private final NodeClass type;
+    private final Map<Address, NodeActor<?>> actors = new LinkedHashMap<>();
+    private final BitSet started = new BitSet();
+    private @Nullable ImmutableList<NodeActor<?>> inOrder;
+    private @Nullable ImmutableList<Node<?>> nodes;
+    private boolean haveAllStarted;
+    private boolean hasEnded;
+    private long nowNanos;
+    private Optional<Failure> failure = Optional.empty();
+
+    RunningNodes(NodeClass type) {
+        this.type = type;
+    }
+
+    @Override
+    public void on(TraceEvent event) {
+        nowNanos = event.timeNanos();
+        if (event.subject() instanceof NodeStep step && step.isFirst && isOwn(step)) {
+            actors.put(event.node(), step.actor);
+            started.set(step.actor.index());
+            int planned = step.actor.group.nodes().size();
+            haveAllStarted = started.nextClearBit(0) == planned;
+            onChange();
+        } else if (event.kind() == TraceEvent.Kind.CRASH && actors.remove(event.node()) != null) {
+            onChange();
+        }
+    }
+
+    private void onChange() {
+        inOrder = null;
+        nodes = null;
+    }
+
+    @Override
+    public void onEndOfRun(long endNanos) {
+        nowNanos = endNanos;
+        hasEnded = true;
+    }
+
+    /// Another group of the scenario may run another file.
+    boolean isOwn(NodeStep step) {
+        return step.actor.group.type().equals(type);
+    }
+
+    boolean haveAllStarted() {
+        return haveAllStarted;
+    }
+
+    /// Whether the run is over, and no exception has left a node in the middle of a handler.
+    boolean haveFinished() {
+        return hasEnded && actors.values().stream().noneMatch(NodeActor::isHandling);
+    }
+
+    int count() {
+        return actors.size();
+    }
+
+    Optional<NodeActor<?>> actorAt(Address node) {
+        return Optional.ofNullable(actors.get(node));
+    }
+
+    /// The actors of the running nodes, in the order of the scenario.
+    ImmutableList<NodeActor<?>> actors() {
+        if (inOrder == null) {
+            inOrder = ImmutableList.sortedCopyOf(Comparator.comparingInt(NodeActor::index), actors.values());
+        }
+        return inOrder;
+    }
+
+    /// Calls a static method with all running nodes. The result is empty if the method throws, which fails the run.
+    Optional<Object> callWithAll(Method method) {
+        if (nodes == null) {
+            nodes = actors().stream().map(NodeActor::node).collect(ImmutableList.toImmutableList());
+        }
+        return call(method, TraceEvent.noNode(), null, new ArrayList<>(nodes)); // the method may sort its list
+    }
+
+    /// Calls a method of one node. The result is empty if the method throws, which fails the run.
+    Optional<Object> callOf(NodeActor<?> actor, Method method) {
+        return call(method, actor.address(), actor.node());
+    }
+
+    private Optional<Object> call(Method method, Address node, @Nullable Object target, Object... arguments) {
+        LoopGuard.reset();
+        try {
+            return Optional.of(method.invoke(target, arguments));
+        } catch (InvocationTargetException e) {
+            if (e.getTargetException() instanceof OutOfMemoryError ofMachine) {
+                throw ofMachine;
+            }
+            String message = "the method " + method.getName() + " threw " + e.getTargetException();
+            failure = failure.or(() -> Optional.of(new Failure(nowNanos, node, message, e.getTargetException())));
+            return Optional.empty();
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Override
+    public Optional<Failure> failure() {
+        return failure;
+    }
+}
