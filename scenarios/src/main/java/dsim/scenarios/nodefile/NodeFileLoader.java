@@ -3,10 +3,11 @@ package dsim.scenarios.nodefile;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import dsim.algorithm.AlgorithmDefinition;
+import dsim.algorithm.MetricDefinition;
 import dsim.algorithm.Node;
-import dsim.algorithm.NodeAlgorithm;
+import dsim.algorithm.node.NodeAlgorithm;
 import dsim.scenarios.registry.NodeFile;
 import dsim.scenarios.registry.NodeFiles;
 import dsim.scenarios.registry.NodeSource;
@@ -14,8 +15,10 @@ import dsim.scenarios.schema.ConfigSchema;
 import dsim.scenarios.yaml.Diagnostics;
 import dsim.scenarios.yaml.Source;
 import dsim.scenarios.yaml.SourceRange;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Compiles a Java file unless the cache has its classes, loads them, and describes the algorithm.
 public final class NodeFileLoader implements NodeFiles.Loader {
@@ -50,7 +53,10 @@ public final class NodeFileLoader implements NodeFiles.Loader {
     }
 
     private static Optional<CompiledFile> examine(Map<String, byte[]> classes, Source shown, Diagnostics diagnostics) {
-        return Optional.of(new CompiledFile(ImmutableMap.copyOf(classes), ImmutableSet.of()));
+        NodeBytecode code = new NodeBytecode(classes);
+        List<NodeBytecode.Mistake> mistakes = code.mistakes();
+        mistakes.forEach(mistake -> diagnostics.problem(JavaPlaces.line(shown, mistake.line()), mistake.advice()));
+        return mistakes.isEmpty() ? Optional.of(new CompiledFile(code.guarded(), code.calls())) : Optional.empty();
     }
 
     /// @throws IllegalArgumentException with a sentence for the user, if the class breaks a rule of `Node`
@@ -60,26 +66,23 @@ public final class NodeFileLoader implements NodeFiles.Loader {
                 withCode
                         ? compiled.classes()
                         : ImmutableMap.copyOf(Maps.transformValues(compiled.classes(), ClassOutlines::of)));
-        var algorithm = NodeAlgorithm.of(source.fileName(), type);
+        NodeAlgorithm node = NodeAlgorithm.of(source.fileName(), type, compiled.calls());
+        AlgorithmDefinition<?, ?, ?> algorithm = node.definition();
         ParameterTypes.check(algorithm.config());
-        ConfigSchema.of(algorithm.config());
+        ConfigSchema.of(algorithm.config()); // refuses a parameter without @Param, or of an unknown type
         return new NodeFile(
                 source,
                 algorithm,
                 ImmutableList.<NodeFile.Check>builder()
-                        .addAll(checks(
-                                "always",
-                                NodeAlgorithm.marked(type, Node.Always.class).keySet()))
-                        .addAll(checks(
-                                "finally",
-                                NodeAlgorithm.marked(type, Node.Finally.class).keySet()))
+                        .addAll(checks("always", node.always()))
+                        .addAll(checks("finally", node.atEnd()))
                         .build(),
-                ImmutableList.of(),
-                algorithm.metrics().stream().map(each -> each.name()).collect(ImmutableList.toImmutableList()),
+                checks("finally", node.automatic()),
+                algorithm.metrics().stream().map(MetricDefinition::name).collect(ImmutableList.toImmutableList()),
                 Optional.ofNullable(type.getAnnotation(Node.Scenario.class)).map(Node.Scenario::value));
     }
 
-    private static ImmutableList<NodeFile.Check> checks(String when, java.util.Collection<String> names) {
+    private static ImmutableList<NodeFile.Check> checks(String when, Set<String> names) {
         return names.stream().map(name -> new NodeFile.Check(when, name)).collect(ImmutableList.toImmutableList());
     }
 

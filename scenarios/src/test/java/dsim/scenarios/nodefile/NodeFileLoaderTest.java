@@ -50,6 +50,11 @@ class NodeFileLoaderTest {
     }
 
     @Test
+    void showsAnUnrepeatableCallAtItsLine() throws IOException {
+        assertProblem(TOKEN.replace("seen = hop.count()", "seen = (int) Math.random()"), "7:9");
+    }
+
+    @Test
     void showsABrokenRuleAtTheClass() throws IOException {
         assertProblem(IMPORTS + "\nclass Token { public static void main(String[] args) {} }", "3:7");
         assertProblem(

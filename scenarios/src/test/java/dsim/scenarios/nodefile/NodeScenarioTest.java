@@ -160,6 +160,27 @@ class NodeScenarioTest {
     }
 
     @Test
+    void addsTheAutomaticChecksUnlessThereIsAnExpect() throws IOException {
+        String allLead = TOKEN.replace("seen = hop.count();", "seen = hop.count(); lead(); decide(1);");
+        String scenario = "stop: {at: 1s}\nnodes: {n: {run: Token.java, count: 3}}\n";
+        folder.write("Token.java", allLead);
+        folder.write("plain.yaml", scenario);
+        folder.write("other.yaml", scenario + "expect: []");
+        List<String> all = List.of("finally one-leader", "finally consensus", "finally counts-all");
+
+        assertEquals(all, checks(folder.json(1, "run", "Token.java", "--out", "saved")));
+        assertEquals(all, checks(folder.json(1, "run", "saved", "--nodes", "4", "--run-programs")));
+        assertEquals(all, checks(folder.json(1, "run", "plain.yaml")));
+        assertEquals(List.of("finally counts-all"), checks(folder.json(0, "run", "other.yaml")));
+
+        folder.write(
+                "Token.java",
+                allLead.replace("class Token", "@Node.Scenario(\"expect: [{finally: consensus}]\") class Token"));
+
+        assertEquals(all.subList(1, 3), checks(folder.json(0, "run", "Token.java")));
+    }
+
+    @Test
     void fitsRandomFaultsIntoACalmRun() {
         long calmMillis = length(folder.json(0, "run", "Token.java")).toMillis() + 1;
 

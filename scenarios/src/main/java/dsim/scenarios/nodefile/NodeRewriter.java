@@ -1,4 +1,4 @@
-package dsim.scenarios.program.jvm;
+package dsim.scenarios.nodefile;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -109,7 +109,8 @@ final class NodeRewriter {
                 }
             } else if (instruction instanceof InvokeDynamicInsnNode reference) {
                 for (int i = 0; i < reference.bsmArgs.length; i++) {
-                    if (reference.bsmArgs[i] instanceof Handle to && isReplaced(to.getOwner(), to.getName(), to.getDesc())) {
+                    if (reference.bsmArgs[i] instanceof Handle to
+                            && isReplaced(to.getOwner(), to.getName(), to.getDesc())) {
                         reference.bsmArgs[i] = new Handle(to.getTag(), ORDERED, to.getName(), to.getDesc(), false);
                     }
                 }
@@ -138,10 +139,7 @@ final class NodeRewriter {
             }
         }
         packed.add(new MethodInsnNode(
-                Opcodes.INVOKESTATIC,
-                ORDERED,
-                FACTORIES.get(call.owner),
-                "([Ljava/lang/Object;)L" + call.owner + ";"));
+                Opcodes.INVOKESTATIC, ORDERED, FACTORIES.get(call.owner), "([Ljava/lang/Object;)L" + call.owner + ";"));
         code.insertBefore(call, packed);
         code.remove(call);
     }

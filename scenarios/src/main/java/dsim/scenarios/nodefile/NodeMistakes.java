@@ -1,9 +1,9 @@
-package dsim.scenarios.program.jvm;
+package dsim.scenarios.nodefile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dsim.scenarios.program.jvm.NodeBytecode.Call;
-import dsim.scenarios.program.jvm.NodeBytecode.Mistake;
+import dsim.scenarios.nodefile.NodeBytecode.Call;
+import dsim.scenarios.nodefile.NodeBytecode.Mistake;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -64,9 +64,10 @@ final class NodeMistakes {
                     "lang/(System|Runtime)\\.(exit|halt)\\("));
 
     /// The library's types whose objects cannot change.
-    private static final Pattern CONSTANT_TYPE = Pattern.compile("java/lang/(String|Integer|Long|Double|Float|Short|Byte"
-            + "|Character|Boolean|Class)|java/(time|math)/.*|java/util/(regex/Pattern|Comparator|Locale|logging/Logger)"
-            + "|dsim/actor/(Address|ByteString)|com/google/common/collect/Immutable\\w+");
+    private static final Pattern CONSTANT_TYPE =
+            Pattern.compile("java/lang/(String|Integer|Long|Double|Float|Short|Byte"
+                    + "|Character|Boolean|Class)|java/(time|math)/.*|java/util/(regex/Pattern|Comparator|Locale|logging/Logger)"
+                    + "|dsim/actor/(Address|ByteString)|com/google/common/collect/Immutable\\w+");
 
     /// The calls that return a collection that cannot change.
     private static final Pattern CONSTANT_FACTORY =
@@ -102,7 +103,9 @@ final class NodeMistakes {
             }
             Optional<String> advice = instruction instanceof FieldInsnNode field
                     ? ofField(type, method, field)
-                    : Call.in(instruction).flatMap(call -> ofCall(call).stream()).findFirst();
+                    : Call.in(instruction)
+                            .flatMap(call -> ofCall(call).stream())
+                            .findFirst();
             if (advice.isPresent()) {
                 found.add(new Mistake(line, advice.get()));
             }
@@ -146,7 +149,8 @@ final class NodeMistakes {
     /// Whether an assignment stores a value that cannot change.
     private boolean isConstant(FieldInsnNode assignment) {
         Type type = Type.getType(assignment.desc);
-        if (type.getSort() < Type.ARRAY || CONSTANT_TYPE.matcher(type.getInternalName()).matches()) {
+        if (type.getSort() < Type.ARRAY
+                || CONSTANT_TYPE.matcher(type.getInternalName()).matches()) {
             return true;
         }
         AbstractInsnNode source = assignment.getPrevious();
@@ -155,7 +159,8 @@ final class NodeMistakes {
         }
         return switch (source) {
             case MethodInsnNode call when call.name.equals("<init>") -> hasOnlyFinalFields(call.owner);
-            case MethodInsnNode call when CONSTANT_FACTORY.matcher(call.owner + "." + call.name).matches() -> true;
+            case MethodInsnNode call
+            when CONSTANT_FACTORY.matcher(call.owner + "." + call.name).matches() -> true;
             case InvokeDynamicInsnNode _ -> true; // a lambda, or joined strings
             default -> source.getOpcode() == Opcodes.LDC || hasOnlyFinalFields(type.getInternalName());
         };

@@ -1,4 +1,4 @@
-package dsim.scenarios.program.jvm;
+package dsim.scenarios.nodefile;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -15,12 +15,12 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /// The compiled classes of a file with a [Node]. Nothing here loads or runs them.
-public final class NodeBytecode {
+final class NodeBytecode {
 
     /// Code by which the same seed would not give the same run.
     ///
     /// @param advice what is wrong, and what to write instead
-    public record Mistake(int line, String advice) {}
+    record Mistake(int line, String advice) {}
 
     /// A method that an instruction calls or refers to.
     record Call(String owner, String name, String descriptor) {
@@ -46,7 +46,7 @@ public final class NodeBytecode {
     /// Reads class files.
     ///
     /// @param compiled the class files under any keys, which [#guarded] keeps
-    public NodeBytecode(Map<String, byte[]> compiled) {
+    NodeBytecode(Map<String, byte[]> compiled) {
         this.compiled = ImmutableMap.copyOf(compiled);
         this.classes = compiled.values().stream()
                 .map(NodeBytecode::read)
@@ -60,12 +60,12 @@ public final class NodeBytecode {
     }
 
     /// The mistakes in the order of their lines.
-    public ImmutableList<Mistake> mistakes() {
+    ImmutableList<Mistake> mistakes() {
         return new NodeMistakes(classes).find();
     }
 
     /// The names of the methods that the file calls on a node.
-    public ImmutableSet<String> calls() {
+    ImmutableSet<String> calls() {
         return classes.values().stream()
                 .flatMap(type -> type.methods.stream())
                 .flatMap(method -> Stream.of(method.instructions.toArray()))
@@ -89,7 +89,7 @@ public final class NodeBytecode {
     }
 
     /// The classes in the form in which dsim loads them: see [NodeRewriter].
-    public ImmutableMap<String, byte[]> guarded() {
+    ImmutableMap<String, byte[]> guarded() {
         return compiled.entrySet().stream()
                 .collect(ImmutableMap.toImmutableMap(Map.Entry::getKey, each -> NodeRewriter.rewrite(each.getValue())));
     }
