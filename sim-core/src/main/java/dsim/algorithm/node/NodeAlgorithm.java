@@ -35,9 +35,6 @@ public record NodeAlgorithm(
         ImmutableSet<String> atEnd,
         ImmutableSet<String> automatic) {
 
-    /// The names of the metrics that [Node.Formula] declares begin like this.
-    public static final String FORMULA = "formula.";
-
     private static final String ONE_LEADER = "one-leader";
     private static final String CONSENSUS = "consensus";
 
@@ -111,7 +108,8 @@ public record NodeAlgorithm(
 
         type.metrics(Node.Measure.class).forEach((name, method) -> algorithm.metric(metric(name, method, running)));
         type.metrics(Node.Formula.class)
-                .forEach((name, method) -> algorithm.metric(metric(FORMULA + name, method, running)));
+                .forEach((name, method) ->
+                        algorithm.metric(metric(name, method, running).asFormula()));
         return algorithm.build();
     }
 
