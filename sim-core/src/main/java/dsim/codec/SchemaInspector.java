@@ -12,7 +12,6 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -74,8 +73,9 @@ final class SchemaInspector {
     }
 
     private Schema inspect(Type type) {
-        if (type instanceof GenericArrayType array && allowsMutable()) {
-            return MutableCodecs.array(TypeToken.of(type).getRawType(), element(array.getGenericComponentType()));
+        Optional<Schema> mutable = allowsMutable() ? inspectMutable(type) : Optional.empty();
+        if (mutable.isPresent()) {
+            return mutable.get();
         } else if (type instanceof Class<?> plain) {
             return inspectClass(plain);
         } else if (type instanceof ParameterizedType generic) {
@@ -95,8 +95,6 @@ final class SchemaInspector {
             return EnumCodec.ofConstants(type.getSuperclass());
         } else if (isComposite(type) && type.getTypeParameters().length == 0) {
             return inspectComposite(type);
-        } else if (type.isArray() && allowsMutable()) {
-            return MutableCodecs.array(type, element(type.getComponentType()));
         }
         throw refusal(type);
     }
@@ -116,14 +114,30 @@ final class SchemaInspector {
         } else if (type == ImmutableSortedMap.class) {
             requireComparable(arguments[0]);
             return StandardCodecs.sortedMap(inside("key", arguments[0]), inside("value", arguments[1]));
-        } else if (Collection.class.isAssignableFrom(type) && allowsMutable()) {
-            return MutableCodecs.collection(type, element(arguments[0]))
-                    .orElseThrow(() -> refusal(type.getName() + " cannot be copied", "use List or Set"));
-        } else if (Map.class.isAssignableFrom(type) && arguments.length == 2 && allowsMutable()) {
-            return MutableCodecs.map(type, inside("key", arguments[0]), inside("value", arguments[1]))
-                    .orElseThrow(() -> refusal(type.getName() + " cannot be copied", "use Map"));
         }
         throw refusal(type);
+    }
+
+    /// The schema of an array, or of a collection of the JDK; empty for any other type.
+    private Optional<Schema> inspectMutable(Type type) {
+        TypeToken<?> token = TypeToken.of(type);
+        Class<?> raw = token.getRawType();
+        TypeToken<?> component = token.getComponentType();
+        boolean isMap = Map.class.isAssignableFrom(raw);
+        if (component != null) {
+            return Optional.of(MutableCodecs.array(raw, element(component.getType())));
+        } else if (!raw.getName().startsWith("java.util.") || !(isMap || Collection.class.isAssignableFrom(raw))) {
+            return Optional.empty();
+        }
+        if (!(type instanceof ParameterizedType generic)) {
+            throw refusal(raw.getName() + " has no type arguments", "add them, as in List<Integer>");
+        }
+        Type[] arguments = generic.getActualTypeArguments();
+        Optional<Schema> schema = isMap
+                ? MutableCodecs.map(raw, inside("key", arguments[0]), inside("value", arguments[1]))
+                : MutableCodecs.collection(raw, element(arguments[0]));
+        return Optional.of(
+                schema.orElseThrow(() -> refusal(raw.getName() + " cannot be copied", "use List, Set or Map")));
     }
 
     private boolean allowsMutable() {
@@ -272,8 +286,7 @@ final class SchemaInspector {
             return refusal(name + " is mutable", "use Immutable" + elements + "Array");
         } else if (type.isArray()) {
             return refusal(name + " is mutable", "use ImmutableList");
-        } else if (GENERIC.stream().anyMatch(generic -> generic.isAssignableFrom(type))
-                || (allowsMutable() && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)))) {
+        } else if (GENERIC.stream().anyMatch(generic -> generic.isAssignableFrom(type))) {
             return refusal(name + " has no type arguments", "declare a record component with type arguments");
         } else if (Map.class.isAssignableFrom(type)) {
             return refusal(name + " is mutable", "use ImmutableMap or ImmutableSortedMap");
