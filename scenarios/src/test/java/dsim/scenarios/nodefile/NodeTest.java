@@ -1,0 +1,343 @@
+package dsim.scenarios.nodefile;
+
+import static dsim.scenarios.nodefile.Folder.IMPORTS;
+import static dsim.scenarios.nodefile.Folder.metric;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dsim.scenarios.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/// The contract of `Node`, tried with small files. The members of each class begin in line 4.
+class NodeTest {
+
+    private static final String PING = "record Message() {}";
+    private static final String IGNORES_MESSAGES = "\npublic void onMessage(Address from, Message message) {}";
+
+    private Folder folder;
+
+    @BeforeEach
+    void createFolder(@TempDir Path path) {
+        folder = new Folder(path);
+    }
+
+    private void write(String types, String members) throws IOException {
+        folder.write("Mine.java", IMPORTS + types + "\nclass Mine extends Node<Message> {\n" + members + "\n}");
+    }
+
+    private JsonNode run(int exitCode, String... options) {
+        return folder.json(
+                exitCode,
+                Stream.concat(Stream.of("run", "Mine.java"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private static List<String> failedChecks(JsonNode run) {
+        return run.required("checks")
+                .valueStream()
+                .filter(check -> !check.required("holds").asBoolean())
+                .map(check -> check.required("name").asString())
+                .toList();
+    }
+
+    private static List<String> field(JsonNode run, String name) {
+        return run.required("fields")
+                .valueStream()
+                .map(node -> node.required(name).asString())
+                .toList();
+    }
+
+    private void assertThrowsAtLine(int line, String... options) {
+        JsonNode run = run(1, options);
+
+        assertEquals(List.of("no-actor-throws"), failedChecks(run));
+        String last = run.required("checks").valueStream().toList().getLast().toString();
+        assertTrue(last.contains("(Mine.java:" + line + ")"), last);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            if (isFirst()) lead();                        | 0
+            if (isFirst()) { lead(); lead(); }            | 0
+            lead(); if (!isFirst()) resign();             | 0
+            if (id() < 0) lead();                         | 1
+            if (isFirst()) { lead(); resign(); }          | 1
+            if (nodes().indexOf(self()) < 2) lead();      | 1
+            decide(7);                                    | 0
+            if (isFirst()) decide("red");                 | 0
+            decide(isFirst() ? Set.of(1, 2) : Set.of(2, 1)); | 0
+            decide(new int[] {1, 2});                     | 0
+            if (id() < 0) decide(7);                      | 1
+            decide(id());                                 | 1
+            if (isFirst()) { decide(1); decide(2); }      | 1
+            decide(isFirst() ? 1.0000001 : 1.0000002);    | 1
+            decide("x".repeat(500) + isFirst());          | 1
+            decide(isFirst() ? List.of(1, 2) : List.of(2, 1)); | 1
+            """)
+    void hasExactlyOneLeaderAndOneDecision(String start, int exitCode) throws IOException {
+        write(PING, "public void onStart() { " + start + " }" + IGNORES_MESSAGES);
+
+        JsonNode run = run(exitCode);
+
+        List<String> check = List.of(start.contains("lead") ? "finally one-leader" : "finally consensus");
+        assertEquals(check, Folder.checks(run));
+        assertEquals(exitCode == 0 ? List.of() : check, failedChecks(run));
+    }
+
+    @Test
+    void losesTheLeadInACrashButNotItsDecision() throws IOException {
+        write(PING, """
+                public void onStart() { if (isFirst()) lead(); decide(isFirst()); setTimer(1, java.time.Duration.ofSeconds(2)); }
+                public void onTimer(Object timer) {}""" + IGNORES_MESSAGES);
+
+        assertEquals(List.of("finally consensus"), failedChecks(run(1)));
+        assertEquals(List.of("finally one-leader", "finally consensus"), failedChecks(run(1, "--crash", "n1@1s")));
+    }
+
+    @Test
+    void keepsOnlyItsPersistentFieldsOverACrash() throws IOException {
+        write(PING, """
+                @Persistent int starts;
+                @Persistent final List<Integer> log = new ArrayList<>();
+                @Persistent Address vote = self();
+                int forgotten;
+                public void onStart() {
+                    log.add(++starts);
+                    forgotten++;
+                    if (starts == 2) vote = null;
+                }""" + IGNORES_MESSAGES);
+
+        JsonNode run = run(0, "--nodes", "2", "--crash", "n2@1s+1s", "--crash", "n2@3s+1s");
+
+        assertEquals(List.of("1", "3"), field(run, "starts"));
+        assertEquals(List.of("[1]", "[1, 2, 3]"), field(run, "log"));
+        assertEquals(List.of("n1", "null"), field(run, "vote"));
+        assertEquals(List.of("1", "1"), field(run, "forgotten"));
+    }
+
+    @Test
+    void givesEachReceiverItsOwnCopyOfAMessage() throws IOException {
+        write("record Message(List<Integer> list, Map<String, Set<Integer>> map, int[] array) {}", """
+                public void onStart() {
+                    if (!isFirst()) return;
+                    Set<Integer> set = new HashSet<>(List.of(10, -1, 9));
+                    Message sent = new Message(new ArrayList<>(List.of(2, 1)), Map.of("b", set, "aa", Set.of()), new int[1]);
+                    sendAll(sent);
+                    sent.list().clear();
+                    set.clear();
+                    sent.array()[0] = 100;
+                }
+                List<Integer> list; Map<String, Set<Integer>> map; int count;
+                public void onMessage(Address from, Message message) {
+                    message.list().add(3);
+                    list = message.list();
+                    map = message.map();
+                    count = ++message.array()[0];
+                }""");
+
+        JsonNode run = run(0, "--nodes", "3", "--set", "network.duplicate=100%");
+
+        assertEquals(List.of("null", "[2, 1, 3]", "[2, 1, 3]"), field(run, "list"));
+        assertEquals("[aa: [], b: [-1, 9, 10]]", field(run, "map").getLast());
+        assertEquals(List.of("0", "1", "1"), field(run, "count"));
+    }
+
+    @Test
+    void iteratesItsSetsInTheOrderOfInsertion() throws IOException {
+        write(PING + " enum E { A, B, C, D, E, F }", """
+                static final List<E> ORDER = List.of(E.F, E.B, E.E, E.A, E.D, E.C);
+                @Finally boolean keepOrder() {
+                    Set<E> hashed = HashSet.newHashSet(6);
+                    hashed.addAll(ORDER);
+                    return java.util.stream.Stream.<Collection<?>>of(
+                                    hashed,
+                                    Set.of(E.F, E.B, E.E, E.A, E.D, E.C),
+                                    Set.of(ORDER.toArray()),
+                                    Set.copyOf(ORDER),
+                                    Map.of(E.F, 1, E.B, 1, E.E, 1, E.A, 1, E.D, 1, E.C, 1).keySet(),
+                                    ORDER.stream().collect(java.util.stream.Collectors.toSet()),
+                                    ORDER.stream().collect(java.util.stream.Collectors.toCollection(HashSet::new)),
+                                    ORDER.stream().collect(java.util.stream.Collectors.toMap(e -> e, e -> 1)).keySet(),
+                                    ORDER.stream().collect(java.util.stream.Collectors.groupingBy(e -> e)).keySet())
+                            .allMatch(set -> new ArrayList<>(set).equals(ORDER));
+                }""" + IGNORES_MESSAGES);
+
+        assertEquals(List.of("finally keep-order"), Folder.checks(run(0)));
+    }
+
+    @Test
+    void failsAnInvariantThatIsFalseOnlyForAWhile() throws IOException {
+        write(PING, """
+                int seen;
+                public void onStart() { if (isFirst()) { send(right(), new Message()); send(right(), new Message()); } }
+                public void onMessage(Address from, Message message) { seen++; }
+                @Always boolean isEven() { return seen % 2 == 0; }
+                @Always static boolean sumIsEven(List<Mine> all) { return all.stream().mapToInt(n -> n.seen).sum() % 2 == 0; }
+                @Always static boolean allRun(List<Mine> all) { return all.size() == 8; }
+                @Finally boolean endsEven() { return isEven(); }""");
+
+        JsonNode run = run(1);
+
+        assertEquals(List.of("always is-even", "always sum-is-even"), failedChecks(run));
+        assertEquals("n2", run.at("/checks/1/node").asString());
+    }
+
+    @Test
+    void hasNoVerdictIfNoNodeRunsAtTheEnd() throws IOException {
+        write(PING, """
+                @Finally boolean isFine() { return true; }
+                @Measure static int first(List<Mine> all) { return all.getFirst().id(); }""" + IGNORES_MESSAGES);
+
+        assertTrue(metric(run(0, "--nodes", "1"), "first") > 0);
+        assertEquals(List.of(), failedChecks(run(5, "--nodes", "1", "--crash", "n@1s")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "@Always boolean divides() { return 1 / (id() - id()) > 0; }",
+                "@Finally static boolean reads(List<Mine> all) { return all.get(99) != null; }",
+                "@Finally boolean sends() { sendAll(new Message()); return true; }",
+                "@Measure static int reads(List<Mine> all) { return all.get(99).id(); }",
+                "@Formula static int spins(List<Mine> all) { while (all.size() > 0) {} return 1; }",
+                "int broken = 1 / (id() - id());",
+                "static final int BROKEN = Integer.parseInt(\"x\");",
+                "public void onStart() { send(nodes().get((nodes().indexOf(self()) + 2) % 8), new Message()); }",
+                "public void onStart() { send(null, new Message()); }",
+                "public void onStart() { onStart(); }",
+                "boolean done; public void onStart() { while (!done) {} }",
+                "public void onStart() { do { try { id(); } catch (Throwable e) {} } while (true); }",
+                "public void onStart() { java.util.stream.IntStream.iterate(0, i -> i).sum(); }",
+            })
+    void failsAtTheLineThatThrowsOrNeverEnds(String member) throws IOException {
+        write(PING, member + IGNORES_MESSAGES);
+
+        assertThrowsAtLine(4, "--topology", "ring");
+    }
+
+    @Test
+    void failsIfACheckThrowsWhereTheScenarioExpectsItToBeFalse() throws IOException {
+        write(PING, "@Always boolean divides() { return 1 / (id() - id()) > 0; }" + IGNORES_MESSAGES);
+
+        assertTrue(
+                failedChecks(run(1, "--set", "expect=[{sometimes: divides}]")).contains("no-actor-throws"));
+    }
+
+    @Test
+    void mayComputeForLongInEachHandler() throws IOException {
+        write(
+                PING,
+                "long sum; public void onStart() { for (int i = 0; i < 60_000_000; i++) sum++; }" + IGNORES_MESSAGES);
+
+        assertEquals(List.of("60000000", "60000000"), field(run(0, "--nodes", "2"), "sum"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "double value = Math.random();",
+                "java.util.function.DoubleSupplier value = Math::random;",
+                "Random value = new Random();",
+                "long value = System.currentTimeMillis();",
+                "Object value = java.time.Instant.now();",
+                "Thread value = new Thread(() -> {});",
+                "Object value = java.util.concurrent.Executors.newCachedThreadPool();",
+                "void pause() throws Exception { Thread.sleep(1); }",
+                "static int count; public void onStart() { count++; }",
+                "static final List<Integer> LOG = new ArrayList<>();",
+                "static final int[] COUNTS = new int[8];",
+                "int count; @Always boolean counts() { return ++count > 0; }",
+            })
+    void isRefusedIfItsRunWouldNotRepeat(String member) throws IOException {
+        write(PING, member + IGNORES_MESSAGES);
+
+        String complaints = folder.expect(2, "run", "Mine.java").complaints();
+
+        assertTrue(
+                Pattern.compile("Mine.java: 1 problem\\s+4:")
+                        .matcher(complaints)
+                        .find(),
+                complaints);
+    }
+
+    @Test
+    void mayHaveConstants() throws IOException {
+        write(
+                PING + " enum Colour { RED, BLUE { int rank() { return 1; } }; int rank() { return 0; } }",
+                """
+                static int rounds = 3;
+                static final java.time.Duration PAUSE = java.time.Duration.ofSeconds(rounds);
+                static final List<String> NAMES = List.of("a", "b");
+                static final Message EMPTY = new Message();
+                static final Colour FIRST = Colour.BLUE;
+                Random own = new Random(id());
+                int rank = switch (FIRST) { case RED -> 0; case BLUE -> FIRST.rank(); };
+                public void onStart() { assert rounds == 3; sendAll(EMPTY); }""" + IGNORES_MESSAGES);
+
+        assertEquals(8 * 7, metric(run(0), "messages.sent"));
+    }
+
+    @Test
+    void isShownWithoutACallOfItsMethods() throws IOException {
+        String trap = "public String toString() { throw new IllegalStateException(\"LOOKED\"); }";
+        write(
+                "record Message(int hops, List<Address> path) { " + trap + " } enum Tick { ONE; " + trap + " }",
+                """
+                class Loop { Loop next = this; %s }
+                Loop loop = new Loop();
+                List<Integer> many = Collections.nCopies(1_000_000, 5);
+                Tick tick = Tick.ONE;
+                transient String hidden = "HIDDEN";
+                int seen;
+                public void onStart() { if (isFirst()) setTimer(tick, java.time.Duration.ZERO); }
+                public void onTimer(Object timer) { send(right(), new Message(701, List.of(self()))); }
+                public void onMessage(Address from, Message message) {
+                    seen = message.hops();
+                    if (!isFirst()) send(right(), new Message(seen + 1, List.of(self())));
+                }
+                @Always boolean isSmall() { return seen < 704; }""".formatted(trap));
+        String digest = run(1, "--latency", "10ms", "--out", "record")
+                .required("digest")
+                .asString();
+
+        Shell.Said moment = folder.run("replay", "record", "--run-programs", "--until", "25ms");
+        Shell.Said story = folder.expect(1, "run", "Mine.java", "--latency", "10ms", "--narrate", "--details");
+        JsonNode withPage = run(1, "--latency", "10ms", "--html", "page.html");
+        Shell.Said log = folder.expect(0, "export", "record", "--run-programs", "--format", "shiviz");
+
+        assertEquals(digest, withPage.required("digest").asString());
+        assertTrue(moment.out().contains("seen=702") && moment.out().contains("hops=703, path=[n3]"), moment.out());
+        assertFalse(moment.out().contains("seen=703"), moment.out());
+        assertTrue(story.out().contains("seen=704"), story.out());
+        for (Shell.Said said : List.of(moment, story, log)) {
+            assertFalse(said.out().contains("LOOKED") || said.out().contains("HIDDEN"), said.out());
+            assertTrue(said.out().length() < 20_000, said.out());
+        }
+    }
+
+    @Test
+    void showsItsFieldsInTheTrailOfALongRun() throws IOException {
+        write(PING, """
+                int seen;
+                public void onStart() { if (isFirst()) send(self(), new Message()); }
+                public void onMessage(Address from, Message message) { if (++seen < 100_000) send(self(), message); }
+                @Always boolean isSmall() { return seen < 100_000; }""");
+
+        JsonNode run = run(1, "--nodes", "1", "--latency", "1ms");
+
+        assertTrue(
+                run.required("story").toString().contains("seen=99999"),
+                run.required("story").toString());
+    }
+}
