@@ -79,7 +79,7 @@ public record RecordingFile(Workspace workspace, Path path, Recording header, Sc
             String text = model.text(parts, replay.result().end().duration());
             ParseResult reading = new ScenarioReader(workspace.algorithms()).read("model.yaml", text);
             if (reading.scenario().isEmpty()) {
-                throw new BrokenRecordException(reading.problems().get(0).sentence());
+                throw new BrokenRecordException(reading.problems().getFirst().sentence());
             }
             return new Model(
                     text,

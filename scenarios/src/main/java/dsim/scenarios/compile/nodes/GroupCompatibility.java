@@ -71,7 +71,7 @@ final class GroupCompatibility {
         groups.forEach(each -> algorithm
                 .problem(each.group().program().config(), nodes)
                 .ifPresent(sentence -> scope.refuse(each.place(GroupFormat.PARAMS), sentence)));
-        if (groups.size() > 1 || !groups.get(0).group().identity().given().isEmpty()) {
+        if (groups.size() > 1 || !groups.getFirst().group().identity().given().isEmpty()) {
             algorithm.identity().ifPresent(type -> checkIdentities(new IdentitySchema(type)));
         }
     }

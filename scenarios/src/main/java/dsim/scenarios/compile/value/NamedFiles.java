@@ -44,7 +44,7 @@ public final class NamedFiles {
                 return scope.refuse(place, "this file exceeds the limit of 16 MiB");
             }
             return Optional.of(parser.apply(bytes));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return scope.refuse(place, "this file cannot be read");
         } catch (IllegalArgumentException e) {
             return scope.refuse(place, "this file: " + e.getMessage());
@@ -69,7 +69,7 @@ public final class NamedFiles {
         try {
             files.read(path);
             return true;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return false;
         }
     }

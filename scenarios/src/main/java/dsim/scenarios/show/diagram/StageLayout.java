@@ -143,7 +143,7 @@ final class StageLayout {
         Set<String> single = namesOf(group -> group.count().isEmpty());
         List<String> hubs = middle.stream().filter(single::contains).toList();
         if (hubs.size() == 1 && middle.size() > AROUND_MIN) {
-            places.put(hubs.get(0), Point2D.of(area.getMinX() + 0.5, 0.5));
+            places.put(hubs.getFirst(), Point2D.of(area.getMinX() + 0.5, 0.5));
             middle.removeAll(hubs);
         }
     }
